@@ -6,6 +6,7 @@ import { checkBans, BANS } from './scripts/tidy/bans.ts';
 import { checkDocuments } from './scripts/tidy/documents.ts';
 import { formatFinding, type TidyRule } from './scripts/tidy/finding.ts';
 import { checkNames } from './scripts/tidy/names.ts';
+import { checkPacking } from './scripts/tidy/packing.ts';
 import { PAGE, checkPageImports } from './scripts/tidy/page-imports.ts';
 import { checkPageState } from './scripts/tidy/page-state.ts';
 import { readRepository } from './scripts/tidy/repository.ts';
@@ -20,6 +21,7 @@ describe('this repository', () => {
     ['contains no banned patterns', checkBans],
     ['has specific file names and header comments', checkNames],
     ['has no overlong lines', checkLineLengths],
+    ['has no packed lines', checkPacking],
     ['can reset the state of the page', checkPageState],
   ])('%s', (_, rule) => {
     expect(applyRule(rule)).toEqual([]);
@@ -180,6 +182,28 @@ describe('the page state rule', () => {
     'export const seen = new Set<string>();',
   ])('reports %s', (source) => {
     expect(checkPageState('app/session/a.ts', source)).toHaveLength(1);
+  });
+});
+
+describe('the packing rule', () => {
+  it.each([
+    'const [a, b] = [x, y];',
+    'let [a, b = 0]: [A, B] = [\n  x,\n  y,\n];',
+    'export const [A, B] = [1, 2] as const;',
+    '[this.a, this.b] = [a, this.b + 1];',
+    'const a = { ...{ b, c }, d };',
+  ])('reports %s', (source) => {
+    expect(checkPacking('app/a.ts', source)).toHaveLength(1);
+  });
+
+  it.each([
+    '[a, b] = [b, a];',
+    '[list[i], list[j]] = [list[j], list[i]];',
+    'const [first] = [...items];',
+    'const [a, b] = [x, y].map(convert);',
+    'const source = `const [a, b] = [x, y];`;',
+  ])('allows %s', (source) => {
+    expect(checkPacking('app/a.ts', source)).toEqual([]);
   });
 });
 

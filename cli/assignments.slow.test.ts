@@ -29,7 +29,8 @@ test('grades a starter, a solution and a file that prints a result', async () =>
 test('prints only the end of a long run, unless --steps is given', async () => {
   const { source } = BOUNDED_ANSWERS.find(({ name }) => name === 'asks 20 times, and then commits');
   const args = [write({ 'ada.ts': source }), '--assignment', ID, '--seeds', '1', '--states', '0'];
-  const [short, whole] = [await call(...args), await call(...args, '--steps')];
+  const short = await call(...args);
+  const whole = await call(...args, '--steps');
   expect(short.out).toMatch(/--steps also prints the first \d+ steps\./);
   expect(short.out).not.toMatch(/^ {2}1 +P\d /m);
   expect(whole.out).toMatch(/^ {2}1 +P\d /m);

@@ -81,7 +81,8 @@ function isInTool(file: string, ...folders: readonly string[]): boolean {
  * loader has transpiled the file.
  */
 function locate(site: NodeJS.CallSite, file: string): string {
-  const [line, column] = [site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1];
+  const line = site.getLineNumber() ?? 1;
+  const column = site.getColumnNumber() ?? 1;
   const entry = findSourceMap(site.getFileName() ?? file)?.findEntry(line - 1, column - 1);
   const original = entry && 'originalLine' in entry ? entry.originalLine + 1 : line;
   return `${relative('.', file)}:${original}`;

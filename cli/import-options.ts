@@ -33,7 +33,8 @@ export function readImportOptions(read: Arguments): Result<ImportOptions> {
   if (initial && !initial.ok) return err(`In --initial: ${initial.error}`, { code: initial.code });
   const budget = values.has('budget') ? readCount(read, 'budget', MAX_STEPS, 1) : ok(undefined);
   if (!budget.ok) return budget;
-  const [from, until] = [readTime(read, 'from'), readTime(read, 'until')];
+  const from = readTime(read, 'from');
+  const until = readTime(read, 'until');
   if (!from.ok) return from;
   if (!until.ok) return until;
   const options = {

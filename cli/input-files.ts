@@ -89,7 +89,8 @@ async function readPipe(
 function walkFolder(root: string): InputFile[] {
   const files: InputFile[] = [];
   const visited = new Set<string>();
-  const [folders, links] = [[root], new Array<string>()];
+  const folders = [root];
+  const links = new Array<string>();
   // One file beyond the limit is enough for the readers to refuse the folder.
   while (files.length <= MAX_FILES) {
     const folder = folders.pop() ?? links.pop();

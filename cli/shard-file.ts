@@ -57,7 +57,8 @@ const STAMP = {
 
 /** Returns null without `--shard`. Checks the output file before any work starts. */
 export function parseSharding({ values }: Pick<Arguments, 'values'>): Result<Sharding | null> {
-  const [typed, out = null] = [values.get('shard'), values.get('out')];
+  const typed = values.get('shard');
+  const out = values.get('out') ?? null;
   if (typed === undefined) return out === null ? ok(null) : err('--out needs --shard.');
   const [, part = 0, of = 0] = (/^(\d+)\/(\d+)$/.exec(typed) ?? []).map(Number);
   if (part < 1 || of < part || MAX_SHARDS < of) {

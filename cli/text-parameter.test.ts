@@ -47,7 +47,8 @@ it('the value is everything after the first =, verbatim', () => {
 });
 
 it('a run replays from its link, and differs from the run without the text', () => {
-  const [one, other] = [runWith('--who', 'Zoë 🙂'), runWith()];
+  const one = runWith('--who', 'Zoë 🙂');
+  const other = runWith();
   expect(replayLink([one.link], [scenario], terminal)).toMatchObject({ errors: [], exit: 0 });
   expect(diffLinks([one.link, one.link], [scenario]).exit).toBe(0);
   expect(diffLinks([one.link, other.link], [scenario]).exit).toBe(1);

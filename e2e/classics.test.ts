@@ -36,7 +36,8 @@ test('a student edits a lesson’s code, breaks it and shares the link', async (
   );
   await waitForIdle(page);
   await expect(page.getByText(VIOLATION).first()).toBeVisible();
-  const [broken, link] = [await getFingerprint(page), await getShareLink(page)];
+  const broken = await getFingerprint(page);
+  const link = await getShareLink(page);
   expect(broken).not.toBe(correct);
 
   await openAsNewUser(page, link);

@@ -118,7 +118,8 @@ test('a link to a comparison restores the view of both runs', async ({ page }) =
   await expect(fit('Above')).toBeHidden();
   await half(page, 'Above').getByRole('button', { name: 'Inspect' }).click();
   await waitForIdle(page);
-  const [link, fingerprint] = [page.url(), await getFingerprint(page)];
+  const link = page.url();
+  const fingerprint = await getFingerprint(page);
   await openAsNewUser(page);
   await expect(page).toHaveURL(link);
   await expectFingerprint(page, fingerprint);

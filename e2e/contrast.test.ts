@@ -142,7 +142,8 @@ function measureContrasts(element: Element): Contrast[] {
     }
     const background = luminance(['white', ...behind]);
     const foreground = luminance(['white', ...behind, getComputedStyle(part).color]);
-    const [low, high] = [Math.min(background, foreground), Math.max(background, foreground)];
+    const low = Math.min(background, foreground);
+    const high = Math.max(background, foreground);
     const text = part.textContent?.trim().slice(0, 40) ?? '';
     const isIcon = part instanceof SVGSVGElement;
     const ratio = Math.round(((high + 0.05) / (low + 0.05)) * 100) / 100;

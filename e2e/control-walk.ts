@@ -18,7 +18,8 @@ export async function* walkControls(page: Page, walk: Walk): AsyncGenerator<read
   /** The path to the open screen, without a last control that had no effect. */
   let position: string | null = null;
   for (const path of queue) {
-    const [parent, last] = [path.slice(0, -1), path.at(-1)];
+    const parent = path.slice(0, -1);
+    const last = path.at(-1);
     if (position !== parent.join()) {
       await walk.restart();
       for (const name of parent) await activate(page, name);

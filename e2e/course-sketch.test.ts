@@ -16,7 +16,8 @@ const PACK = {
 };
 
 freshTest('a sketch is checked, handed in and graded', async ({ page }, info) => {
-  const [pack, answers] = [info.outputPath('pack.json'), info.outputPath('ada.json')];
+  const pack = info.outputPath('pack.json');
+  const answers = info.outputPath('ada.json');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const link = (name: string) => page.getByRole('link', { name, exact: true });
   writeFileSync(pack, JSON.stringify(PACK));

@@ -23,7 +23,8 @@ test('budgets and results survive Back, and their link repeats them', async ({ p
       .last(),
   ).toBeVisible(LONG_WAIT);
   await waitForIdle(page);
-  const [link, shown] = [page.url(), await readSections(page)];
+  const link = page.url();
+  const shown = await readSections(page);
   expect(link).toMatch(/check.duplicates=1&check.partitions=1&check.memory=64&check.run=states$/);
   expect(await page.evaluate(() => history.length)).toBe(entries);
 

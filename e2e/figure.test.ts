@@ -154,7 +154,8 @@ async function listTooltips(page: Page, last?: RegExp): Promise<ReadonlyMap<stri
   await waitForIdle(page);
   const box = (await diagram(page).boundingBox())!;
   const names = page.getByRole('list', { name: 'Nodes' }).getByRole('listitem');
-  const [upper, lower] = [await names.nth(-2).boundingBox(), await names.last().boundingBox()];
+  const upper = await names.nth(-2).boundingBox();
+  const lower = await names.last().boundingBox();
   const y = (upper!.y + lower!.y + lower!.height) / 2 - box.y;
   const element = (await diagram(page).elementHandle())!;
   const tooltips = new Map<string, Point>();

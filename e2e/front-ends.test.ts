@@ -77,7 +77,8 @@ test(
   { tag: '@deep' },
   async ({ page }) => {
     const checker = page.getByRole('region', { name: 'All states' });
-    const [variant, claim] = ['get-and-update', 'update-lost'];
+    const variant = 'get-and-update';
+    const claim = 'update-lost';
     const command = ['explore', 'store/counter', '--variant', variant, '--claim', claim];
     const link = `#/explore/store/counter?${BRIEF}&variant=${variant}&claim=${claim}`;
 

@@ -49,7 +49,8 @@ const DOWNLOAD = zipSync({
 freshTest(
   'a ZIP on a course gives the terminal’s CSV, and sends nothing',
   async ({ page }, info) => {
-    const [zip, pack] = [info.outputPath('class.zip'), info.outputPath('pack.json')];
+    const zip = info.outputPath('class.zip');
+    const pack = info.outputPath('pack.json');
     const solutions = { once: { source: SOLUTION }, who: { choice: 0 } };
     writeFileSync(zip, DOWNLOAD);
     writeFileSync(pack, JSON.stringify({ ...PACK, solutions }));

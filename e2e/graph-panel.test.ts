@@ -48,7 +48,9 @@ test('a block tree grows from its root, with a row for each branch', async ({ pa
   );
   const locate = async (name: RegExp) =>
     (await graph(page).getByRole('button', { name }).boundingBox())!;
-  const [b0, b2, x] = [await locate(/^b0/), await locate(/^b2\./), await locate(/^x/)];
+  const b0 = await locate(/^b0/);
+  const b2 = await locate(/^b2\./);
+  const x = await locate(/^x/);
   expect(b2.x).toBeGreaterThan(b0.x);
   expect(b2.y).toBe(b0.y);
   expect(x.x).toBe(b2.x);

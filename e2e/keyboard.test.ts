@@ -18,7 +18,8 @@ import {
 test('a radio group is one tab stop, and its arrow keys wrap around', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1');
   const group = (await openViewMenu(page)).getByRole('radiogroup', { name: 'Axis' });
-  const [first, last] = [group.getByRole('radio').first(), group.getByRole('radio').last()];
+  const first = group.getByRole('radio').first();
+  const last = group.getByRole('radio').last();
   await first.press('ArrowLeft');
   await expect(last).toBeChecked();
   await page.keyboard.press('Home');

@@ -88,7 +88,8 @@ export async function hoverAt(page: Page, { x, y }: Point): Promise<void> {
 
 /** Moves the mouse between two lanes until an arrow lights up, and returns that arrow's middle. */
 export async function findMessagePoint(page: Page, upper: string, lower: string): Promise<Point> {
-  const [start, end] = [await findLanePoint(page, upper, 0), await findLanePoint(page, lower, 1)];
+  const start = await findLanePoint(page, upper, 0);
+  const end = await findLanePoint(page, lower, 1);
   const highlight = diagram(page).locator('polyline');
   for (let x = start.x + 60; x < end.x; x += 16) {
     await hoverAt(page, { x, y: (start.y + end.y) / 2 });

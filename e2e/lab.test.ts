@@ -183,7 +183,8 @@ test('another user opens a shared link and sees the same view', async ({ page, b
   // After a drag, the visible range ends at fractions of a microsecond, but a link stores whole
   // microseconds. Reopen, so that both pages use the link's values.
   await openAsNewUser(page);
-  const [here, there] = [await screenshotDiagram(page), await screenshotDiagram(other)];
+  const here = await screenshotDiagram(page);
+  const there = await screenshotDiagram(other);
   expect(there.equals(here), 'the diagrams are the same, pixel by pixel').toBe(true);
   expect(browserErrors).toEqual([]);
   await context.close();

@@ -80,7 +80,8 @@ function laneHeader(page: Page, name: string): Locator {
 }
 
 async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
-  const [start, end] = [await from.boundingBox(), await to.boundingBox()];
+  const start = await from.boundingBox();
+  const end = await to.boundingBox();
   if (!start || !end) throw new Error('Both lanes must be visible.');
   await page.mouse.move(start.x + 20, start.y + 12);
   await page.mouse.down();

@@ -40,7 +40,8 @@ test('a shared link shows its stage, run and step, and records no answer', async
   await page.getByRole('button', { name: /^Show a run: .*12/ }).click();
   await waitForIdle(page);
   await page.keyboard.press('PageDown');
-  const [fingerprint, link] = [await getFingerprint(page), await getShareLink(page)];
+  const fingerprint = await getFingerprint(page);
+  const link = await getShareLink(page);
   expect(link).toMatch(/story.stage=answer&story.seed=\d+&story.step=2/);
   await open(page, '#/');
   await open(page, new URL(link).hash);

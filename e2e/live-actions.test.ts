@@ -20,9 +20,11 @@ async function findCentre(element: Locator): Promise<Point> {
 
 /** Returns a line that cuts the client A off from B and S, mostly sideways. */
 async function findLine(page: Page): Promise<[Point, Point]> {
-  const [a, s] = [await findCentre(node(page, 'A')), await findCentre(node(page, 'S'))];
+  const a = await findCentre(node(page, 'A'));
+  const s = await findCentre(node(page, 'S'));
   const b = await findCentre(node(page, 'B'));
-  const [x, y] = [(a.x + s.x) / 2, (a.y + b.y) / 2];
+  const x = (a.x + s.x) / 2;
+  const y = (a.y + b.y) / 2;
   return [
     { x: x - 40, y: y + 4 },
     { x: x + 40, y: y - 4 },

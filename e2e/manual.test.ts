@@ -44,7 +44,8 @@ test('the tutorial loads each step beside the editor, and keeps an edit', async 
   const tutorial = page.getByRole('region', { name: 'Tutorial' });
   await expect(tutorial.getByRole('heading', { name: /^2\./ })).toBeInViewport();
   const second = await getFingerprint(page);
-  const [left, right] = [await tutorial.boundingBox(), await code(page).boundingBox()];
+  const left = await tutorial.boundingBox();
+  const right = await code(page).boundingBox();
   expect(left.x + left.width).toBeLessThanOrEqual(right.x);
   await code(page).press('ControlOrMeta+End');
   await page.keyboard.insertText('// Mine');

@@ -128,10 +128,8 @@ test.describe('a live cluster', () => {
   test('a vertical swipe partitions it, and Heal passes the focus on', async ({ page }) => {
     await open(page, PAUSED);
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    const [before, neighbour] = [
-      await getCentre(node(page, 'S2')),
-      await getCentre(node(page, 'S1')),
-    ];
+    const before = await getCentre(node(page, 'S2'));
+    const neighbour = await getCentre(node(page, 'S1'));
     const session = await page.context().newCDPSession(page);
     const x = Math.round((neighbour.x + before.x) / 2);
     for (const y of [0, 30, 60, 120]) {

@@ -161,7 +161,8 @@ test('on a phone, a verdict’s text is below its claim', async ({ page }) => {
   await open(page, `${VIOLATED}&tab=verdicts`);
   const row = page.getByRole('row', { name: /store is linearizable/ });
   const [, claim, sentence] = await row.getByRole('gridcell').all();
-  const [over, under] = [await claim!.boundingBox(), await sentence!.boundingBox()];
+  const over = await claim!.boundingBox();
+  const under = await sentence!.boundingBox();
   expect(under!.y).toBeGreaterThanOrEqual(over!.y + over!.height);
   expect(under!.width).toBeGreaterThan(350);
   const head = await page.getByRole('columnheader', { name: 'Claim' }).boundingBox();
@@ -192,7 +193,8 @@ function countRedColumnsBelow(page: Page, lane: string): Promise<number> {
   const header = page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: lane });
   return header.evaluate((element) => {
     const layers = [...document.querySelectorAll<HTMLCanvasElement>('[role="img"] canvas')];
-    const [width, height] = [layers.map((one) => one.width), layers.map((one) => one.height)];
+    const width = layers.map((one) => one.width);
+    const height = layers.map((one) => one.height);
     const copy = new OffscreenCanvas(Math.max(...width), Math.max(...height));
     const context = copy.getContext('2d')!;
     for (const layer of layers) context.drawImage(layer, 0, 0);

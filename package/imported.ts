@@ -95,7 +95,8 @@ function withOwnClone<Value>(code: () => Value): Value {
 }
 
 function withoutNondeterminism<Value>(code: () => Value): Value {
-  const [random, now] = [Math.random, Date.now];
+  const random = Math.random;
+  const now = Date.now;
   const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');
   if (typeof prepare !== 'function') return withSources([readRandom, readNow], code);
   // A test runner formats stack traces with source maps, whose sorting draws random numbers.

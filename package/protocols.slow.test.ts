@@ -97,17 +97,20 @@ describe('an imported protocol', () => {
   });
 
   test('runs although the formatter of stack traces draws a number', async () => {
-    const [prepare, random] = [Error.prepareStackTrace, Math.random];
+    const prepare = Error.prepareStackTrace;
+    const random = Math.random;
     const drawing = (error, frames) => (Math.random(), prepare(error, frames));
     // The test suite’s own Math.random reads a stack trace.
-    [Error.prepareStackTrace, Math.random] = [drawing, () => 0.5];
+    Error.prepareStackTrace = drawing;
+    Math.random = () => 0.5;
     try {
       const { verdicts } = await run(define(() => Math.random()));
       expect(verdicts[0].sentence).toMatch(/Line \d+: Math.random would give/);
       expect((await run(define(() => 1))).verdicts[0].outcome).toBe('holds');
       expect(Error.prepareStackTrace).toBe(drawing);
     } finally {
-      [Error.prepareStackTrace, Math.random] = [prepare, random];
+      Error.prepareStackTrace = prepare;
+      Math.random = random;
     }
   });
 

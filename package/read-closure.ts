@@ -24,13 +24,15 @@ interface Host {
 }
 
 /** A test runner may give each file its own global object, but all share Node's modules. */
-const [MODULE, KEY] = ['node:inspector', 'lightcone'];
+const MODULE = 'node:inspector';
+const KEY = 'lightcone';
 
 export const readClosure: ClosureReader = (code, names) => {
   try {
     const inspector = (globalThis as Host).process?.getBuiltinModule?.(MODULE);
     if (!inspector) return null;
-    const [session, variables] = [new inspector.Session(), new Map<string, unknown>()];
+    const session = new inspector.Session();
+    const variables = new Map<string, unknown>();
     session.connect();
     try {
       Reflect.set(inspector, Symbol.for(KEY), { code, variables });

@@ -20,7 +20,8 @@ export function createDraw(seed: number, purpose: string): Draw {
  */
 export function createTimedChoices(seed: number, readClock: () => Micros): Choices {
   const rng = keyedRng(seed);
-  let [latest, ordinal] = [-1, 0];
+  let latest = -1;
+  let ordinal = 0;
   return {
     u32(domain) {
       const now = readClock();

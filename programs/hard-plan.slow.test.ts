@@ -38,7 +38,8 @@ it('shrinks to a plan that has its recovery, and leaves an older plan its own', 
   const { recovery, ...older } = shrunk.plan;
   expect(recovery).toBe(30_000_000);
   const replay = (plan) => testNode('retries.mjs gives-up', { ...SMALL, plan });
-  const [long, short] = [await replay(shrunk.plan), await replay(older)];
+  const long = await replay(shrunk.plan);
+  const short = await replay(older);
   expect(long.outcome).toBe('violated');
   expect(long.simulatedSeconds - short.simulatedSeconds).toBeCloseTo(20);
 });

@@ -40,7 +40,8 @@ export interface OpenTest extends TestJob {
 export async function prepareTest(input: TestInput): Promise<Result<TestRequest>> {
   const workload = createWorkload(input);
   if (!workload.ok) return workload;
-  const [planned, { name }] = [input.plan?.workload, workload.value];
+  const planned = input.plan?.workload;
+  const { name } = workload.value;
   if (planned !== undefined && planned !== name)
     return err(`The plan is for the workload ${planned}, not ${name}. Repeat its test’s options.`);
   const program = await loadProgram(input.bin, input.isRealTime);

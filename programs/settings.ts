@@ -94,7 +94,8 @@ export function toFlagName(name: string): string {
 }
 
 function readAll(read: SettingReader): Settings {
-  const [count, named] = [read.integer('nodeCount', 1, MAX_NODES), read.nodes()];
+  const count = read.integer('nodeCount', 1, MAX_NODES);
+  const named = read.nodes();
   // As in Maelstrom, a count overrides the names.
   const nodes = count === null ? named : [];
   const nodeCount = count ?? (nodes.length || 5);

@@ -89,8 +89,9 @@ interface Heap {
  */
 function walkHeap(words: Int32Array, start: number): Heap {
   const used: (readonly [number, number])[] = [];
-  let [from, wasFree] = [start, false];
-  for (let [at, size] = [start, 0]; ; at += size) {
+  let from = start;
+  let wasFree = false;
+  for (let at = start, size = 0; ; at += size) {
     const header = words[at / 4 + 1] ?? 0;
     const isFree = (header & 2) === 0;
     size = header & ~7;
@@ -131,7 +132,8 @@ async function createContext(module: WebAssembly.Module, wasmMemory: WebAssembly
   };
   let heapStart = 0;
   const importModuleLoader = async (): Promise<typeof loadGlue> => async (options) => {
-    const glue = await loadGlue({ ...options, ...{ printErr() {} } });
+    const silent = { ...options, printErr() {} };
+    const glue = await loadGlue(silent);
     // The first allocation follows the stack and one header.
     heapStart = glue._malloc(1) - 8;
     callFunction = Reflect.get(glue, '_QTS_Call');

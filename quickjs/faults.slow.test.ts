@@ -17,7 +17,8 @@ const BODY = `
 
 test('a run and a search equal those in Node', async () => {
   const scenario = unwrap(await loadIsolatedScenario(await loadAssets(), toSource(BODY)));
-  const [isolated, trusted] = [new TestProtocol(scenario), loadBody(BODY)];
+  const isolated = new TestProtocol(scenario);
+  const trusted = loadBody(BODY);
   expect(isolated.run().fingerprint).toBe(trusted.run().fingerprint);
   expect(isolated.search().states).toBe(trusted.search().states);
   expect(isolated.find('one-is-up')).toMatchObject({

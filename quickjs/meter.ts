@@ -12,8 +12,15 @@ import { assert } from '../sim-core/base/assert.ts';
 /** The name of the exported 32-bit global that holds the fuel. */
 export const FUEL = 'fuel';
 
-const [GLOBALS, EXPORTS, CODE] = [6, 7, 10];
-const [LOOP, GET, SET, CONST, SUBTRACT, PREFIX] = [0x03, 0x23, 0x24, 0x41, 0x6b, 0xfc];
+const GLOBALS = 6;
+const EXPORTS = 7;
+const CODE = 10;
+const LOOP = 0x03;
+const GET = 0x23;
+const SET = 0x24;
+const CONST = 0x41;
+const SUBTRACT = 0x6b;
+const PREFIX = 0xfc;
 
 /** Returns the module with a meter. It must define a global, and import none. */
 export function addMeter(module: Uint8Array): Uint8Array<ArrayBuffer> {
@@ -21,7 +28,8 @@ export function addMeter(module: Uint8Array): Uint8Array<ArrayBuffer> {
   const chunks: ArrayLike<number>[] = [input.take(8)];
   let fuel = 0;
   while (!input.isDone) {
-    const [id, section] = [input.number(), new Input(input.take(input.number()))];
+    const id = input.number();
+    const section = new Input(input.take(input.number()));
     let parts: ArrayLike<number>[];
     if (id === GLOBALS) {
       fuel = section.number();
@@ -42,7 +50,8 @@ export function addMeter(module: Uint8Array): Uint8Array<ArrayBuffer> {
 }
 
 function meterFunction(body: Input, index: number): ArrayLike<number>[] {
-  const [fuel, spare] = [encode(index), encode(index + 1)];
+  const fuel = encode(index);
+  const spare = encode(index + 1);
   // fuel -= 1; if (fuel < 0) unreachable
   const countIteration = [GET, ...fuel, CONST, 1, SUBTRACT, SET, ...fuel];
   countIteration.push(GET, ...fuel, CONST, 0, 0x48, 0x04, 0x40, 0x00, 0x0b);

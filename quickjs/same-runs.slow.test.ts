@@ -31,7 +31,8 @@ test.each(FILES)('%s has the same runs, lines and states in every variant', asyn
       lines: scenario.findSourceLines(toSeedSpec(scenario, id, 1)),
       search: finish(searchProtocol(scenario, id, { states: isSearched ? byDepth(50, 500) : 1 })),
     });
-    const [actual, expected] = [observe(inside), observe(outside)];
+    const actual = observe(inside);
+    const expected = observe(outside);
     expect(actual.runs).toEqual(expected.runs);
     expect(actual.lines).toEqual(expected.lines);
     expect(actual.search.states).toBe(expected.search.states);

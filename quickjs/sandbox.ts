@@ -107,12 +107,16 @@ class QuickJSSandbox {
   }
 
   withoutTotal<Value>(work: () => Value): Value {
-    const [spent, surcharge, total] = [this.#spent, this.#surcharge, this.#total];
+    const spent = this.#spent;
+    const surcharge = this.#surcharge;
+    const total = this.#total;
     this.#total = Infinity;
     try {
       return work();
     } finally {
-      [this.#spent, this.#surcharge, this.#total] = [spent, surcharge, total];
+      this.#spent = spent;
+      this.#surcharge = surcharge;
+      this.#total = total;
     }
   }
 
@@ -200,7 +204,8 @@ class QuickJSSandbox {
   }
 
   #run<Value>(work: () => Result<Value>): Result<Value> {
-    const [engine, { perCall }] = [this.#engine, this.#limits];
+    const engine = this.#engine;
+    const { perCall } = this.#limits;
     let left = (engine.fuel = perCall);
     try {
       const result = work();

@@ -145,7 +145,8 @@ describe('a diagnosis', () => {
   });
 
   it('does not call an edit beyond the limit of simulated time a bug', () => {
-    const [name, late] = ['store/update-delay compare-and-swap', faultAt(4e6, heal())];
+    const name = 'store/update-delay compare-and-swap';
+    const late = faultAt(4e6, heal());
     expect(runEdits(name, late).diagnoses).toEqual([]);
     const { diagnoses } = runEdits(name, faultAt(0, isolate('A')), late);
     expect(new Set(diagnoses.map(({ cause }) => cause))).toEqual(new Set(['assumption']));

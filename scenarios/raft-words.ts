@@ -32,7 +32,8 @@ export const RAFT_VALUES: Names = {
 };
 
 /** The commands of the first two entries of an AppendEntries. */
-const [FIRST, SECOND] = ['entries.0.command.command', 'entries.1.command.command'];
+const FIRST = 'entries.0.command.command';
+const SECOND = 'entries.1.command.command';
 
 /**
  * Entries are in brackets. The templates for any number of entries come last, and so apply only if

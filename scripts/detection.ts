@@ -103,7 +103,8 @@ async function runSuite(
   cores: number,
 ): Promise<number> {
   const replays: (readonly string[])[] = [];
-  let [done, failed] = [0, 0];
+  let done = 0;
+  let failed = 0;
   await forEachInParallel(suite, cores, async (command) => {
     const outcome = await product.test(command);
     const line = `${++done}/${suite.length} ${command.args.join(' ')}`;

@@ -32,7 +32,8 @@ function parseOptions(args: string[]): Result<{ mutants: Mutant[]; limitSeconds:
   if (!read.ok) return read;
   const limit = readCount(read.value, 'timeout', TIMEOUT_SECONDS.max, TIMEOUT_SECONDS.default);
   if (!limit.ok) return limit;
-  const [words, list] = [read.value.names, read.value.values.get('list')];
+  const words = read.value.names;
+  const list = read.value.values.get('list');
   if (list !== undefined && !existsSync(list)) return err(`There is no file “${list}”.`);
   const mutants = (list === undefined ? readMutants() : readMutantList(list)).filter(
     ({ name }) => words.length === 0 || words.some((word) => name.includes(word)),

@@ -75,11 +75,13 @@ async function createTable(): Promise<string> {
 
 /** After an unknown outcome, a client continues as a new process, as in Jepsen. */
 async function runClient(first: Connection, client: number): Promise<void> {
-  let [connection, id] = [first, client];
+  let connection = first;
+  let id = client;
   while (next.transaction++ < Number(transactions)) {
     if (await runTransaction(connection, id)) continue;
     connection.close();
-    [connection, id] = [connect(), id + Number(clients)];
+    connection = connect();
+    id = id + Number(clients);
   }
   connection.close();
 }

@@ -151,7 +151,8 @@ const PLACES: Readonly<Record<string, Place>> = {
       course.updateDraft((draft) => ({ ...draft, title: user.edit(draft.title) }), 'title');
     },
     ({ course }, user) => {
-      const [name, word] = [user.newWord().toUpperCase(), user.newWord()];
+      const name = user.newWord().toUpperCase();
+      const word = user.newWord();
       const steps = [
         { question: name, ask: word },
         { sketch: name, rows: word },

@@ -180,7 +180,8 @@ const NEAR_EVENTS = { before: 250, after: 80 } as const;
 function findLiveView(run: OpenRecording, view: LinkView, at: Micros | undefined) {
   if (!hasSpec(run) || !run.isLive || view.axis !== undefined || view.from !== undefined)
     return null;
-  const [{ trace }, axis] = [run, getOpeningAxis(run)];
+  const { trace } = run;
+  const axis = getOpeningAxis(run);
   const figure = findStoryView(run, axis);
   if (!figure || at === undefined || (figure.from <= at && at <= figure.until))
     return { axis, view: figure };

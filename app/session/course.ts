@@ -105,7 +105,8 @@ function showCourse(open: Course | null): void {
 
 /** The shared copy of the same course may be newer. */
 function readTabCourse(): Course | null {
-  const [own, last] = [parseCourse(tabCourse.get() ?? 'null'), lastCourse.getState()];
+  const own = parseCourse(tabCourse.get() ?? 'null');
+  const last = lastCourse.getState();
   return own && own.id !== last?.id ? own : last;
 }
 

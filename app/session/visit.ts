@@ -250,7 +250,8 @@ async function loadStage(
   view: LinkView,
   arrive: (linked: LinkedRun) => void,
 ): Promise<void> {
-  const [whole, { question }] = [openRun(shown), shown];
+  const whole = openRun(shown);
+  const { question } = shown;
   const stage = view.stage === LAB_STAGE ? undefined : view.stage;
   if (!question) return arrive({ whole, asking: null, notice: stage && NO_STAGES });
   const { isRevealed, example: wanted, notice } = readStage(whole, view, question);

@@ -71,7 +71,10 @@ function findNearestArrow({ arrows }: Scene, point: Point, radius: number): Arro
   let min = radius;
   for (const arrow of arrows) {
     const dist = distanceTo(arrow.points, point);
-    if (dist < min) [nearest, min] = [arrow, dist];
+    if (dist < min) {
+      nearest = arrow;
+      min = dist;
+    }
   }
   return nearest;
 }
@@ -89,7 +92,10 @@ function findNearestLane({ lanes }: Scene, { y }: Point, radius: number): number
   let min = radius;
   for (const mark of lanes) {
     const dist = Math.abs(mark.y - y);
-    if (dist < min) [nearest, min] = [mark.lane, dist];
+    if (dist < min) {
+      nearest = mark.lane;
+      min = dist;
+    }
   }
   return nearest;
 }
@@ -100,7 +106,8 @@ function findGap(scene: Scene, { y }: Point, at: number): ToolTarget | null {
   const below = rows.findIndex((row) => row.y > y);
   // Above the first lane, use the first gap. Below the last lane, use the last gap.
   const index = below < 0 ? rows.length - 1 : Math.max(1, below);
-  const [upper, lower] = [rows[index - 1], rows[index]];
+  const upper = rows[index - 1];
+  const lower = rows[index];
   return upper && lower ? { on: 'gap', lanes: [upper.lane, lower.lane], at } : null;
 }
 

@@ -121,10 +121,8 @@ it('zooms with two fingers and keeps the content under them', () => {
 
 it('does not treat a two-finger tap as a click', () => {
   const { surface, hand } = setUp();
-  const [one, other] = [
-    { x: 500, y: 200 },
-    { x: 600, y: 200 },
-  ];
+  const one = { x: 500, y: 200 };
+  const other = { x: 600, y: 200 };
   surface.fingers('down', [one]);
   surface.fingers('down', [one, other]);
   surface.fingers('up', [one]);

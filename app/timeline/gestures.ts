@@ -88,7 +88,8 @@ export class Gestures {
     const { timeScale, area, view } = scene.plot;
     const { left, right } = area;
     const whole = createFullScale(timeScale, left, right);
-    const [start, end] = [whole(timeScale.toAxis(view.from)), whole(timeScale.toAxis(view.until))];
+    const start = whole(timeScale.toAxis(view.from));
+    const end = whole(timeScale.toAxis(view.until));
     const length = whole.invert(right) - whole.invert(left);
     const scale = (right - left) / (end - start);
     this.lastTransform = zoomIdentity.translate(left, 0).scale(scale).translate(-start, 0);

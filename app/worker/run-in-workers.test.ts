@@ -41,7 +41,8 @@ afterEach(() => {
 });
 
 it('reports several jobs in order, whichever worker is faster', async () => {
-  const [slow, fast] = [nextWorker(), nextWorker()];
+  const slow = nextWorker();
+  const fast = nextWorker();
   const results = [];
   runAllInWorkers(['a', 'b', 'c'].map(request), [slow, fast], ({ result }) => results.push(result));
   await fast.finish();

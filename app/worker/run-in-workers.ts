@@ -120,7 +120,8 @@ function connect(worker: SimulationWorker, onResponse: Listener, signal: AbortSi
     send: (request, step) =>
       new Promise((resolve) => {
         if (signal.aborted) return;
-        [isIdle, finish] = [false, resolve];
+        isIdle = false;
+        finish = resolve;
         worker.postMessage({ ...request, type: 'job', id: ++id, ...(step && { step }) });
       }),
   };

@@ -125,7 +125,8 @@ function listImports(inputs: Metafile['inputs'], path: string) {
 
 /** Lists the files that must load for this one to load. A machine's file needs no other. */
 function listReached(inputs: Metafile['inputs'], folder: string, start: string): string[] {
-  const [paths, machines] = [new Set([start]), new Set<string>()];
+  const paths = new Set([start]);
+  const machines = new Set<string>();
   for (const path of paths) {
     const isOwn = !isInPackage(path) && isCode(path);
     if (isOwn && importsXState(readImported(folder, path))) machines.add(path);

@@ -28,7 +28,8 @@ export class PackageImports {
   readonly #packages = new Map<string, Package>();
 
   constructor(folder: string, inputs: Metafile['inputs']) {
-    [this.#folder, this.#inputs] = [folder, inputs];
+    this.#folder = folder;
+    this.#inputs = inputs;
   }
 
   /** The files of one package share an object, because they may share state. */
@@ -141,7 +142,10 @@ function listOrigins(lines: readonly string[], json: string): CarriedPackages['o
     const found = 'originalSource' in entry ? entry : { originalSource: '', originalLine: -1 };
     const path = decodeURIComponent(found.originalSource ?? '');
     const file = isInPackage(path) ? toFileName(path) : '';
-    if (origins.at(-1)?.[0] !== file) [previous] = [0, origins.push([file, []])];
+    if (origins.at(-1)?.[0] !== file) {
+      origins.push([file, []]);
+      previous = 0;
+    }
     const line = file === '' ? 0 : found.originalLine + 1;
     origins.at(-1)?.[1].push(line - previous);
     previous = line;

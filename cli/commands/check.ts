@@ -88,7 +88,8 @@ export async function checkProtocols(
   } finally {
     await runner.close();
   }
-  const [last, errors] = [refused.at(-1), refused.flatMap((one) => one.errors)];
+  const last = refused.at(-1);
+  const errors = refused.flatMap((one) => one.errors);
   if (last && checked.length === 0) return { ...last, errors };
   const all = { checked, limits: options.value.limits, refused: errors };
   const result = reportProtocols(all, read.value.switches, terminal);

@@ -67,7 +67,8 @@ function runLink(text: string, scenarios: readonly Scenario[]): Result<LinkedRun
 /** Runs with the same events but different fingerprints drew different random numbers. */
 function compare(first: LinkedRun, second: LinkedRun, asJson: boolean): CommandResult {
   const difference = firstDifference(first.trace, second.trace);
-  const [one, other] = [first.result.fingerprint, second.result.fingerprint];
+  const one = first.result.fingerprint;
+  const other = second.result.fingerprint;
   const same = one === other;
   const sentence = difference
     ? describeFirstDifference(difference)
@@ -88,7 +89,8 @@ function compare(first: LinkedRun, second: LinkedRun, asJson: boolean): CommandR
 
 function describeFirstDifference(difference: Difference): string {
   const { a, b } = difference;
-  const [one, other] = [readTimerLength(a), readTimerLength(b)];
+  const one = readTimerLength(a);
+  const other = readTimerLength(b);
   const isSameTimer = a && b && a.at === b.at && a.node === b.node && a.type === b.type;
   if (!isSameTimer || one === null || other === null || one === other) {
     return `First difference. ${describeDifference(difference, ['the first run', 'the second'])}`;

@@ -291,7 +291,8 @@ describe('the report', () => {
   });
 
   test('never shortens two names to the same text', async () => {
-    const [a, b] = ['Maria de los Angeles Fernandez Ruiz', 'Maria de los Angeles Fernandez Soto'];
+    const a = 'Maria de los Angeles Fernandez Ruiz';
+    const b = 'Maria de los Angeles Fernandez Soto';
     const c = 'Wolfgang Amadeus Theophilus Mozart';
     const answers = [answerWith(1)];
     const { out } = await runGrade(

@@ -283,7 +283,9 @@ describe('the model', () => {
 
 describe('the command', () => {
   test('exits with 0 if all are linearizable, 1 if one is not, 2 if undecided', async () => {
-    const [good, stale, hard] = [file('good', GOOD), file('stale', STALE), file('hard', HARD)];
+    const good = file('good', GOOD);
+    const stale = file('stale', STALE);
+    const hard = file('hard', HARD);
     const few = ['--budget', '1'];
     const exits = [[good], [good, stale], [good, hard], [hard, stale]].map(
       async (files) => (await runJudge(...few, ...files)).exit,

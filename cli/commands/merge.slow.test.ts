@@ -24,7 +24,8 @@ const WORK: ShardWork = {
   found: { counts: [{ runs: 2 }], wrong: null },
 };
 const PASSED = { out: 'seed 1\n4 runs – well.', errors: [], exit: 0 };
-const [ONE, TWO] = [shard(1, 2), shard(2, 2)];
+const ONE = shard(1, 2);
+const TWO = shard(2, 2);
 
 describe('merge accepts shards', () => {
   test.each([

@@ -98,7 +98,8 @@ function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): Com
 function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
   const { read, options, terminal } = context;
   if (read.names.length > 1) return inputError('Shrink one protocol at a time.');
-  const [variant, typedSeed] = [read.values.get('variant'), parseNumber(read.values.get('seed'))];
+  const variant = read.values.get('variant');
+  const typedSeed = parseNumber(read.values.get('seed'));
   const parameters = readParameters(read, []);
   if (!parameters.ok) return inputError(parameters);
   const spec = parseSpec({

@@ -17,7 +17,8 @@ export function listOptionRows(options) {
   /** @type {{ names: string[], meaning: string }[]} */
   const rows = [];
   for (const option of options) {
-    const [last, meaning] = [rows.at(-1), describeOption(option)];
+    const last = rows.at(-1);
+    const meaning = describeOption(option);
     if (last?.meaning === meaning) last.names.push(formatOption(option));
     else rows.push({ names: [formatOption(option)], meaning });
   }

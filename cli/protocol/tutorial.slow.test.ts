@@ -28,7 +28,8 @@ symlinkSync(root, join(folder, 'node_modules/lightcone'), 'junction');
 
 test.for(versions)('the code so far exchanges messages without an error: %#', async (source) => {
   const protocol = await loadProtocol(source);
-  const [{ events }, { verdicts }] = [await trace(protocol), await run(protocol)];
+  const { events } = await trace(protocol);
+  const { verdicts } = await run(protocol);
   expect(events.filter(({ kind }) => kind === 'deliver').length).toBeGreaterThan(1);
   expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
 });

@@ -102,7 +102,8 @@ export default protocol<Messages>('Cassandra lightweight transactions', (sim) =>
   /** A serial read, or a compare-and-set from the value that this client saw last. */
   function operate(me: Client) {
     const isRead = me.choose(['read', 'cas']) === 'read';
-    const [from, to] = [me.state.seen, `${me.name}.${me.state.done}`];
+    const from = me.state.seen;
+    const to = `${me.name}.${me.state.done}`;
     if (isRead) me.invoke(register.read);
     else me.invoke(register.cas, { from, to });
     if (isRead) me.mark('asks', null);

@@ -121,7 +121,8 @@ async function describeChange(
     return canonical(first.replies) === canonical(graded.replies) ? null : 'has other replies';
   }
   // The texts may differ only because the course was corrected in between.
-  const [before, after] = [await mark(first), await mark(graded)];
+  const before = await mark(first);
+  const after = await mark(graded);
   if (before.mark === after.mark && before.key === after.key) return null;
   if (before.mark === 'unread') return 'has another answer';
   return `has the ${before.mark} answer “${stripMarkup(before.said)}”`;

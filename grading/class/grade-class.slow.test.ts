@@ -39,7 +39,8 @@ const tick = (possible, texts) => ({ protocol: 'bank/twice', ...RUN, possible, t
 const handIn = (name, ...answers) => writeAnswers({ name, pack: 'bank', answers });
 
 async function run(files, subject = { pack: PACK }, grade = gradeSource) {
-  const [tasks, progress] = [[], []];
+  const tasks = [];
+  const progress = [];
   const start = () => ({ grade: (task) => (tasks.push(task), grade(task)), close() {} });
   const graded = await gradeClass(toItems(files), subject, {
     library: { lessons: CATALOGUE, challenges: [], load: loadScenariosFor },

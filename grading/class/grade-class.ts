@@ -44,7 +44,8 @@ export async function gradeClass(
   const codeMarks = await markCode(handIns, frontEnd);
   const namesakes = flagNamesakes(students);
   const rows = students.map((student, row) => {
-    const [answered, coded] = [marks[row], codeMarks[row]];
+    const answered = marks[row];
+    const coded = codeMarks[row];
     const isGraded = answered !== undefined && !!coded;
     const all = questions.map((one, column) => {
       return (isGraded && ('origin' in one ? coded.get(one) : answered[column])) || null;

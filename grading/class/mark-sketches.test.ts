@@ -108,7 +108,8 @@ test('the reports name the cells that the class got wrong', async () => {
 });
 
 test('another text is flagged, with the number of students who share it', async () => {
-  const [earlier, easy] = ['P: a b\nask: lamport', 'P: a\nask: lamport'];
+  const earlier = 'P: a b\nask: lamport';
+  const easy = 'P: a\nask: lamport';
   const { students } = await grade({
     'ada.json': handIn('Ada', stamp(1, '2', earlier)),
     'bob.json': handIn('Bob', stamp(1, '2', earlier)),

@@ -3,8 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { readDownload } from './read-download.ts';
 import { file, link, NAMELESS, read, toItems, zip } from './testing/submissions.ts';
 
-const [ADA, BOB] = [file('Ada'), file('Bob')];
-const [FLAGS, METHOD, CRC, SIZE] = [8, 10, 16, 24];
+const ADA = file('Ada');
+const BOB = file('Bob');
+const FLAGS = 8;
+const METHOD = 10;
+const CRC = 16;
+const SIZE = 24;
 
 /** Overwrites a field in the directory's record of each file whose name starts with `x`. */
 function patch(archive, field, value) {
@@ -40,7 +44,8 @@ describe('an archive', () => {
 
   test('may have the directory of ZIP64', async () => {
     const plain = Buffer.from(zip({ 'a.json': ADA }));
-    const [body, end] = [plain.subarray(0, -22), plain.subarray(-22)];
+    const body = plain.subarray(0, -22);
+    const end = plain.subarray(-22);
     const records = Buffer.alloc(76);
     records.writeUInt32LE(0x06064b50, 0);
     end.copy(records, 40, 12, 16);

@@ -7,7 +7,8 @@ import type { Submission } from './submissions.ts';
  * that neither is known to be newer.
  */
 export function compareTimes(a: Submission, b: Submission): number {
-  const [x, y] = [Date.parse(a.saved ?? ''), Date.parse(b.saved ?? '')];
+  const x = Date.parse(a.saved ?? '');
+  const y = Date.parse(b.saved ?? '');
   return (a.time ?? NaN) - (b.time ?? NaN) || x - y || 0;
 }
 

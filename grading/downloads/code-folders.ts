@@ -54,7 +54,8 @@ export function findCodeFolders(
       const key = [...listAncestors(path), path].find((folder) => owners.has(folder));
       if (key === undefined) return [];
       const owner = owners.get(key)!;
-      const [inner, series] = [path.slice(key.length + 1), toSeries(key, owner)];
+      const inner = path.slice(key.length + 1);
+      const series = toSeries(key, owner);
       return [[path, { owners: [owner], scope: key, key, inner, series }]];
     }),
   );

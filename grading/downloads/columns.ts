@@ -75,7 +75,8 @@ function lookUp(heading: string): { readonly column: Column; readonly rank: numb
 export function findOwner(fields: readonly (readonly [string, string])[]): Owner {
   const known = fields
     .flatMap(([heading, cell]) => {
-      const [found, value] = [lookUp(heading), tidyName(cell)];
+      const found = lookUp(heading);
+      const value = tidyName(cell);
       if (!found || !isIdentifying(value)) return [];
       const column = found.column === 'name' ? classifyName(value) : found.column;
       // A value like “Homework 1” is used as the name only if no other column has a name.
@@ -87,7 +88,9 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
   const name = joinName(pick('name'), pick('first'), pick('last'));
   const alias = pick('first') ?? pick('last');
   const email = pick('email')?.match(/[^\s<:]+@[^\s>]+/)?.[0];
-  const [id, localId, speaker] = [pick('id'), pick('localId'), pick('speaker')];
+  const id = pick('id');
+  const localId = pick('localId');
+  const speaker = pick('speaker');
   const account = pick('account');
   return {
     ...(name && { name }),

@@ -174,7 +174,8 @@ function reject(address: string): SubmissionResult {
 export function countLines(text: string): (offset: number) => number {
   const ends = [...text.matchAll(/\n/g)].map(({ index }) => index);
   return (offset) => {
-    let [low, high] = [0, ends.length];
+    let low = 0;
+    let high = ends.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (ends[middle]! < offset) low = middle + 1;

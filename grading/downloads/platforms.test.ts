@@ -10,7 +10,8 @@ const toLink = (source) => `${PAGE}#/playground/protocol?code=${packCode(source)
 const flagged = (pattern) => expect.stringMatching(pattern);
 
 const brightspace = (who, date, name = 'clocks.ts') => `${who} - ${date}/${name}`;
-const [ADA, BOB] = ['1234-5678 - Ada Roe', '1235-5678 - Bob Kim-Lee'];
+const ADA = '1234-5678 - Ada Roe';
+const BOB = '1235-5678 - Bob Kim-Lee';
 const blackboard = (head, day, end = '_clocks.ts') =>
   `${head}_attempt_2027-03-${day}-10-15-00${end}`;
 const receipt = (who, text = 'There is no student submission text data for this assignment.') =>

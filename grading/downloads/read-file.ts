@@ -138,7 +138,8 @@ function detectEncoding(bytes: Uint8Array): string {
     return bytes.subarray(0, 400).filter((byte, index) => byte === 0 && index % 2 === parity)
       .length;
   };
-  const [even, odd] = [countZeros(0), countZeros(1)];
+  const even = countZeros(0);
+  const odd = countZeros(1);
   if (even + odd <= FEW_ZEROS) return 'utf-8';
   return odd > 10 * even ? 'utf-16le' : even > 10 * odd ? 'utf-16be' : 'utf-8';
 }

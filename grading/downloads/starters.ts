@@ -30,7 +30,8 @@ export function isStarter(source: string, starter: string): boolean {
 
 /** True if the code around every gap is the starter's, as in an earlier version of the starter. */
 export function hasUntouchedGaps(source: string, starter: string): boolean {
-  const [own, given] = [listGaps(source), listGaps(starter)];
+  const own = listGaps(source);
+  const given = listGaps(starter);
   return given.length > 0 && given.join('\n') === own.join('\n');
 }
 

@@ -90,7 +90,8 @@ function chooseGroup(one: Submission, groups: readonly Submission[][]): Submissi
 }
 
 function hasSameId(a: Submission, b: Submission): boolean {
-  const [x, y] = [a.owner, b.owner];
+  const x = a.owner;
+  const y = b.owner;
   // A shared mailbox or a mistyped number must not merge two different names.
   if (differ(x.name, y.name) && !(isSameName(x.email, y.email) && isSameName(x.id, y.id))) {
     return false;
@@ -102,7 +103,8 @@ function hasSameId(a: Submission, b: Submission): boolean {
 }
 
 function conflicts(a: Submission, b: Submission): boolean {
-  const [x, y] = [a.owner, b.owner];
+  const x = a.owner;
+  const y = b.owner;
   if (differ(x.name, y.name) || differ(x.email, y.email) || differ(x.id, y.id)) return true;
   // Anyone may repost a link that has its author's name in it.
   const isRepost = a.content === b.content && a.typedName !== undefined;
@@ -117,7 +119,8 @@ function conflicts(a: Submission, b: Submission): boolean {
 
 /** True for the folders “Wei Li” and “Wei Li 2”, and for the folders “Alex” of two classes. */
 function areInOtherFolders(a: Submission, b: Submission): boolean {
-  const [x, y] = [a.attempt?.series ?? a.series, b.attempt?.series ?? b.series];
+  const x = a.attempt?.series ?? a.series;
+  const y = b.attempt?.series ?? b.series;
   if (x === undefined || y === undefined || x === y) return false;
   const toLabel = ({ owner: { alias = '' } }: Submission) =>
     stripGenericWords(alias).replaceAll(/^[\s_-]+|[\s_-]+$/g, '');
@@ -133,7 +136,8 @@ function areInOtherFolders(a: Submission, b: Submission): boolean {
 
 /** Two spellings are one student's only if a platform, a row or a folder's name says so. */
 function hasOtherSignature(a: Submission, b: Submission): boolean {
-  const [x, y] = [a.typedName, b.typedName];
+  const x = a.typedName;
+  const y = b.typedName;
   if (x === undefined || y === undefined || isSameSpelling(x, y)) return false;
   if (hasMatchingName(a, b) || isSameName(a.owner.speaker, b.owner.speaker)) return false;
   return !(isNamedAfter(a.owner.alias ?? '', x) || a.attempt?.isStated);
@@ -164,7 +168,8 @@ function isLinked(a: Submission, b: Submission): boolean {
  * True if the name listed by the platform for one submission is the other's listed or typed name.
  */
 function hasMatchingName(a: Submission, b: Submission): boolean {
-  const [x, y] = [a.owner.name, b.owner.name];
+  const x = a.owner.name;
+  const y = b.owner.name;
   // Students may have typed the names in a table themselves.
   const isSame = a.attempt || b.attempt ? isSameName(x, y) : isSameSpelling(x, y);
   return isSame || isSameSpelling(x, b.typedName) || isSameSpelling(a.typedName, y);
@@ -175,7 +180,8 @@ function hasMatchingName(a: Submission, b: Submission): boolean {
  * agree.
  */
 function isCopy(a: Submission, b: Submission): boolean {
-  const [x, y] = [describeOwner(a.owner), describeOwner(b.owner)];
+  const x = describeOwner(a.owner);
+  const y = describeOwner(b.owner);
   if (differ(x, y)) return false;
   if (a.file === '' || b.file === '' || a.isLink !== b.isLink) return true;
   if (a.file === b.file && a.row !== b.row) return false;

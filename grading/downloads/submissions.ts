@@ -144,7 +144,8 @@ function joinScripts(sources: readonly Source[], findPlace: (one: Source) => Pla
     if (upload) files.set(inner.replace(/-\d+(?=\.\w+$)/, ''), code);
     modules.set(key, files);
   }
-  const [joined, used] = [new Map<Source, string>(), new Set<string>()];
+  const joined = new Map<Source, string>();
+  const used = new Set<string>();
   for (const { source, code, key, inner, isOwned } of scripts.filter(({ isMain }) => isMain)) {
     const carried = carryImports(inner, code, modules.get(key) ?? new Map());
     if (carried.imported.length > 0) joined.set(source, carried.source);

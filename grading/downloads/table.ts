@@ -94,13 +94,17 @@ function describesTask({ heading, values }: Column, columns: readonly Column[]):
  * headings. Title rows may precede it.
  */
 export function findHeader(rows: readonly Row[]): Row | null {
-  let [header, max]: [Row | null, number] = [null, 0];
+  let header: Row | null = null;
+  let max: number = 0;
   for (const row of rows) {
     if (row.cells.some(hasSubmissionLink)) break;
     const columns = new Set(row.cells.flatMap((cell) => classifyHeading(cell) ?? []));
     // A student's cell may say “link”, so that heading counts for less.
     const score = columns.size - (columns.has('link') ? 0.5 : 0);
-    if (score > max || (score === max && score >= 1)) [header, max] = [row, score];
+    if (score > max || (score === max && score >= 1)) {
+      header = row;
+      max = score;
+    }
   }
   return header;
 }

@@ -95,7 +95,11 @@ type Cells = Map<number, Map<number, string>>;
 
 function readSheet(xml: string, strings: readonly string[], targets: Map<string, string>): Cells {
   const cells: Cells = new Map();
-  let [row, column, type, formula, previous] = [0, 0, '', '', ''];
+  let row = 0;
+  let column = 0;
+  let type = '';
+  let formula = '';
+  let previous = '';
   const append = (text: string): void => {
     if (text === '') return;
     const texts = cells.get(row) ?? new Map<number, string>();
@@ -111,10 +115,13 @@ function readSheet(xml: string, strings: readonly string[], targets: Map<string,
     row = Number(digits ?? row);
   };
   for (const tag of scan(xml)) {
-    if (tag.name === 'row') [row, column] = [Number(readAttribute(tag, 'r')) || row + 1, 0];
-    else if (tag.name === 'c') {
+    if (tag.name === 'row') {
+      row = Number(readAttribute(tag, 'r')) || row + 1;
+      column = 0;
+    } else if (tag.name === 'c') {
       moveTo(readAttribute(tag, 'r'));
-      [type, formula] = [readAttribute(tag, 't'), ''];
+      type = readAttribute(tag, 't');
+      formula = '';
     } else if (tag.name === 'v') append(readValue(readText(tag), type, strings));
     else if (tag.name === 't' && previous !== 'rPh') append(readText(tag));
     // A text in a formula has at most 255 characters, so a long link is joined with `&`.

@@ -126,7 +126,8 @@ function decodeName(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => CP437[byte - 0x80] ?? String.fromCharCode(byte)).join('');
 }
 
-const [STORED, DEFLATED] = [0, 8];
+const STORED = 0;
+const DEFLATED = 8;
 
 /** The caller accounts for the stated size. Any more output is taken from the budget here. */
 export async function unzipEntry(

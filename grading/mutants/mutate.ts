@@ -97,10 +97,8 @@ type Operator = (node: SyntaxNode, context: Context) => readonly string[];
 /** Returns the node's text with each replacement of one of its tokens. */
 function swap(node: SyntaxNode, token: SyntaxNode | null | undefined, { read }: Context): string[] {
   if (!token) return [];
-  const [before, after] = [
-    read(node).slice(0, token.from - node.from),
-    read(node).slice(token.to - node.from),
-  ];
+  const before = read(node).slice(0, token.from - node.from);
+  const after = read(node).slice(token.to - node.from);
   return (SWAPS.get(read(token)) ?? []).map((other) => `${before}${other}${after}`);
 }
 

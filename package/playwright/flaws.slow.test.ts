@@ -175,7 +175,8 @@ describe('a run that is not the one that its code means', () => {
 
 test('a deadlock fails a test, and a saved test says so', async () => {
   const create = (script) => toProtocol(`sim.role('a', { count: 2 }).run((me) => { ${script} });`);
-  const [wait, greet] = ["me.receive('hello');", "me.broadcast('hello');"];
+  const wait = "me.receive('hello');";
+  const greet = "me.broadcast('hello');";
   const scenario = await openStrict(create(wait + greet));
   expect(() => expect(scenario).toHold()).toThrow('ends in a deadlock');
   expect(await saveAndReplay(create(wait + greet))).toContain("toViolate('no-errors')");

@@ -38,7 +38,8 @@ test('a test acts on a live cluster, and reads its states and results', async ()
   await scenario.command('A', 'write', 7);
   expect(scenario.operations('A')).toMatchObject([{ name: 'write', outcome: 'pending' }]);
   await scenario.advanceUntil(() => scenario.operations('A')[0].outcome === 'ok');
-  const [{ name }, before] = [scenario.nodeState('leader'), scenario.now];
+  const { name } = scenario.nodeState('leader');
+  const before = scenario.now;
   await scenario.perform('crash leader', 'B read');
   await scenario.finish();
   expect(scenario.nodeState(name).is).toBe('down');

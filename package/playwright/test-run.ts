@@ -172,7 +172,8 @@ export class TestRun {
   }
 
   findVerdict(written: string): ScenarioVerdict {
-    const [verdicts, id] = [this.listVerdicts(), findClaimId(this.prepared.scenario, written)];
+    const verdicts = this.listVerdicts();
+    const id = findClaimId(this.prepared.scenario, written);
     const claims = verdicts.map(({ claim }) => claim);
     const found = verdicts[claims.includes(written) ? claims.indexOf(written) : claims.indexOf(id)];
     if (found) return found;

@@ -27,11 +27,11 @@ export function listEvents(
     events.push(isStale ? { ...event, label: labelStaleReply(event) } : event);
   }
   for (const operation of operations) {
-    const [begun = -1, ended = -1] = [
-      operationEvents[operation.begun],
-      operationEvents[operation.ended],
-    ];
-    const [begin, end, next] = [events[begun], events[ended], events[begun + 1]];
+    const begun = operationEvents[operation.begun] ?? -1;
+    const ended = operationEvents[operation.ended] ?? -1;
+    const begin = events[begun];
+    const end = events[ended];
+    const next = events[begun + 1];
     const reply = end && events[events[ended - 1]?.cause ?? -1];
     const value = abridge(findResult(operation, reply), MAX_RESULT_ITEMS);
     const request = next?.cause === begun ? (next.request ?? '') : '';

@@ -50,8 +50,15 @@ export class GoFiles {
     return {
       constants: FLAGS,
       ...Object.fromEntries(PATH_CALLS.map((name) => [name, refusePath])),
-      ...{ close: ignore, fsync: ignore, fchmod: ignore, ftruncate: ignore, fchown: refuseFile },
-      ...{ mkdir: ignoreForLogs, unlink: ignoreForLogs, stat, lstat: stat },
+      close: ignore,
+      fsync: ignore,
+      fchmod: ignore,
+      ftruncate: ignore,
+      fchown: refuseFile,
+      mkdir: ignoreForLogs,
+      unlink: ignoreForLogs,
+      stat,
+      lstat: stat,
       open: (path: string, flags: number, _mode: number, done: Callback) =>
         this.open(path, flags, done),
       fstat: (descriptor: number, done: Callback) => this.statOpen(descriptor, done),

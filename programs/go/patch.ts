@@ -41,8 +41,13 @@ export function patchFunctions(file: Uint8Array): Uint8Array<ArrayBuffer> | null
   });
 }
 
-const [UNREACHABLE, END, RETURN, CALL, DROP] = [0x00, 0x0b, 0x0f, 0x10, 0x1a];
-const [I32_CONST, I32_ADD] = [0x41, 0x6a];
+const UNREACHABLE = 0x00;
+const END = 0x0b;
+const RETURN = 0x0f;
+const CALL = 0x10;
+const DROP = 0x1a;
+const I32_CONST = 0x41;
+const I32_ADD = 0x6a;
 const GET_SP = [0x23, 0];
 const SET_SP = [0x24, 0];
 const I64_ZERO = [0x42, 0];

@@ -37,7 +37,9 @@ export function encodeNumber(value: number): number[] {
 }
 
 const HEADER_BYTES = 8;
-const [CUSTOM_SECTION, IMPORT_SECTION, CODE_SECTION] = [0, 2, 10];
+const CUSTOM_SECTION = 0;
+const IMPORT_SECTION = 2;
+const CODE_SECTION = 10;
 const FUNCTION_NAMES = 1;
 
 function withLength(bytes: Uint8Array): Uint8Array[] {

@@ -25,10 +25,8 @@ describe('compileJavaScript', () => {
 
   it('gives the same digest in any folder', async () => {
     const source = 'console.log(__dirname, require("fs"));';
-    const [first, second] = [
-      await compile(writeProgram(source)),
-      await compile(writeProgram(source)),
-    ];
+    const first = await compile(writeProgram(source));
+    const second = await compile(writeProgram(source));
     expect(structuredClone(first).digest).toBe(second.digest);
     expect((await compile(writeProgram(`${source} 1 + a;`))).digest).not.toBe(first.digest);
   });

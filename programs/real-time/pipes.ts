@@ -25,7 +25,9 @@ export function openPipes(supervisor: Supervisor): Pipes | null {
   const paths = [`${path}0`, `${path}1`, `${path}2`] as const;
   try {
     if (spawnSync('mkfifo', paths).status !== 0) return null;
-    const [input, output, error] = [openEnds(paths[0]), openEnds(paths[1]), openEnds(paths[2])];
+    const input = openEnds(paths[0]);
+    const output = openEnds(paths[1]);
+    const error = openEnds(paths[2]);
     return {
       childEnds: [input.reader, output.writer, error.writer],
       stdin: new Socket({ fd: input.writer, readable: false }),

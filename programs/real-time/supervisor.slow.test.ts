@@ -65,7 +65,8 @@ it.each([
 it('leaves other supervisors’ children alone, and no listeners behind', async () => {
   const countListeners = () => ['exit', 'SIGINT'].map((name) => process.listenerCount(name));
   const before = countListeners();
-  const [first, second] = [new Supervisor(), new Supervisor()];
+  const first = new Supervisor();
+  const second = new Supervisor();
   const children = [first, second].map((one) => one.start('sleep', ['1000'], { stdio: 'ignore' }));
   await first.close();
   const states = children.map(({ pid }) => readState(pid));

@@ -95,7 +95,9 @@ export class Client {
 
   /** The script starts with the input `REQUEST`. */
   prepare(request: Body, planned: PlannedRequest | null): void {
-    [this.script, this.planned, this.hasSucceeded] = [this.perform(request), planned, true];
+    this.script = this.perform(request);
+    this.planned = planned;
+    this.hasSucceeded = true;
     this.context.state.requests++;
   }
 
@@ -145,7 +147,8 @@ export class Client {
       endedAt: null,
     };
     history.operations.push(operation);
-    [this.open, this.stray] = [{ call, operation }, ''];
+    this.open = { call, operation };
+    this.stray = '';
     const begin: Effect = { type: 'begin', params: { operation: name, key, args: {} } };
     if (body === null) return [begin, ...this.end({ outcome: 'ok', value: input })];
     const message = writeMessage(this.name, this.server, { ...body, msg_id: ++this.lastId });

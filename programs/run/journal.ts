@@ -100,10 +100,8 @@ export class Journal implements Recorder {
     const hasMessage = typeof line === 'string' && (kind === 'send' || kind === 'lose');
     const message = hasMessage ? keepMessage(line, kind === 'lose') : null;
     const note = kind === 'note' ? readStepLog(String(event.data)) : null;
-    const [data, log] = [
-      note?.own ?? (line === undefined ? event.data : null),
-      note?.whole ?? null,
-    ];
+    const data = note?.own ?? (line === undefined ? event.data : null);
+    const log = note?.whole ?? null;
     return this.entries.push({ at, kind, node, peer, why, copy, cause, data, log, message }) - 1;
   }
 }

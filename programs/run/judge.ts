@@ -177,7 +177,9 @@ function judgeShortfall(run: Run, shortfall: Shortfall, check: WorkloadCheck): J
 
 /** Faults that overlap count once. An error may have ended the run before the plan's end. */
 function measureFaults({ faults }: Plan, elapsed: number): RunSummary['faultMicros'] {
-  let [total, longest, covered] = [0, 0, 0];
+  let total = 0;
+  let longest = 0;
+  let covered = 0;
   for (const { at, until } of faults.toSorted((a, b) => a.at - b.at)) {
     const end = Math.min(until, elapsed);
     total += Math.max(0, end - Math.max(at, covered));

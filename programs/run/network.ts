@@ -18,7 +18,8 @@ export function listRules(
   clients: readonly string[],
   time: Runtime['time'],
 ): Rule[] {
-  const [least, mean] = [LEAST_LATENCY[time], Math.round(latency * 1000)];
+  const least = LEAST_LATENCY[time];
+  const mean = Math.round(latency * 1000);
   const local: Latency = { shape: 'fixed', micros: least };
   return [
     ...clients.flatMap((name): Rule[] => [

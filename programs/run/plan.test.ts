@@ -27,7 +27,8 @@ it.each(NEMESES)('ends the hard plan with a long %s, and a longer recovery', (ne
   for (const timeLimit of [0.001, 1, 20, 61.5, 3600])
     for (const nodeCount of [2, 5]) {
       const { settings, plan } = drawFirst({ nemesis, timeLimit, nodeCount, rate: 0.01 });
-      const [short, long] = [plan.faults.slice(0, -1), plan.faults.at(-1)];
+      const short = plan.faults.slice(0, -1);
+      const long = plan.faults.at(-1);
       expect(long).toMatchObject({ type: nemesis, until: (timeLimit + 5) * SECOND });
       expect(long.until - long.at).toBeGreaterThanOrEqual(Math.min(timeLimit / 2, 30) * SECOND);
       expect(settings.recovery * SECOND).toBeGreaterThanOrEqual(2 * (long.until - long.at));

@@ -56,7 +56,8 @@ function drawGap(draw: Draw, mean: Micros): Micros {
 /** The first fault starts in the first half, so that no run is without one. */
 function drawFaults(nemesis: Nemesis, settings: Settings, seed: number): PlannedFault[] {
   const draw = createDraw(seed, nemesis);
-  const [end, interval] = [toMicros(settings.timeLimit), toMicros(settings.nemesisInterval)];
+  const end = toMicros(settings.timeLimit);
+  const interval = toMicros(settings.nemesisInterval);
   const faults: PlannedFault[] = [];
   for (let at = drawGap(draw, Math.min(interval / 2, end / 4)); at < end;) {
     const until = Math.min(end, at + drawGap(draw, interval));
@@ -101,7 +102,8 @@ function drawTarget(type: Nemesis, count: number, draw: Draw): Target {
   const shuffled = listIndices(count).flatMap(() => rest.splice(draw(rest.length), 1));
   const pick = (sizes: readonly number[]) =>
     shuffled.slice(0, Math.max(1, sizes[draw(sizes.length)] ?? 1)).sort((a, b) => a - b);
-  const [minority, majority] = [(count - 1) >> 1, (count >> 1) + 1];
+  const minority = (count - 1) >> 1;
+  const majority = (count >> 1) + 1;
   switch (type) {
     case 'partition':
       if (count >= 4 && draw(3) === 0) return { type: 'ring', nodes: shuffled };

@@ -140,7 +140,9 @@ export class Server {
     state.lives?.begin(this.name, state.readClock());
     const init = { type: 'init', node_id: this.name, node_ids: nodes, msg_id: 1 };
     this.setUp = setUp ? [init, { ...setUp, msg_id: 2 }] : [init];
-    [this.held, this.armed, this.silentSince] = [[], null, null];
+    this.held = [];
+    this.armed = null;
+    this.silentSince = null;
     this.piped = [];
     this.output = new ProcessOutput();
     const seed = this.draw(0x10000) * 0x10000 + this.draw(0x10000);

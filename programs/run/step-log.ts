@@ -38,7 +38,8 @@ const BODY = [/\btype?\b/i, /\b(?:msg_?id|in_?reply_?to)\b/i];
 const GO_STRUCT = /^\{[\w.-]+ [\w.-]+ (?:map)?$/;
 
 export function readStepLog(text: string): StepLog {
-  const [own, whole]: [string[], string[]] = [[], []];
+  const own: string[] = [];
+  const whole: string[] = [];
   const lines = text.split('\n');
   const depths = lines.map(measureDepth);
   for (let start = 0; start < lines.length;) {
@@ -81,7 +82,8 @@ function isRepeat(entry: string): boolean {
 /** Returns the last message or body to close, so the outermost. One in a list is a node's state. */
 function findMessage(text: string): { readonly start: number; readonly end: number } | null {
   const open: { readonly start: number; readonly isInList: boolean; fields: string }[] = [];
-  let [found, copied]: [ReturnType<typeof findMessage>, number] = [null, 0];
+  let found: ReturnType<typeof findMessage> = null;
+  let copied: number = 0;
   for (const { 0: bracket, index } of text.matchAll(BRACKETS)) {
     const group = open.at(-1);
     if (group) group.fields += text.slice(copied, index);

@@ -81,7 +81,8 @@ function parseLine(line: string, isTagged: boolean): Json {
 }
 
 function quoteIntegers(line: string, tag: string): string {
-  let [quoted, copied] = ['', 0];
+  let quoted = '';
+  let copied = 0;
   TOKEN.lastIndex = 0;
   for (let match = TOKEN.exec(line); match !== null; match = TOKEN.exec(line)) {
     const [token] = match;

@@ -16,11 +16,13 @@ interface Replica {
 }
 
 export function createLastWriteWinsStore(draw: Draw): Service {
-  const [first, second] = [createReplica(), createReplica()];
+  const first = createReplica();
+  const second = createReplica();
   const pick = (): Replica => (draw(2) === 0 ? first : second);
   return (_, request, onStale) => {
     merge(pick(), pick());
-    const [replica, key] = [pick(), getKey(request)];
+    const replica = pick();
+    const key = getKey(request);
     const { reply, written } = execute(request, replica.writes.get(key)?.value);
     const other = replica === first ? second : first;
     const isBehind = (other.writes.get(key)?.time ?? -1) > (replica.writes.get(key)?.time ?? -1);

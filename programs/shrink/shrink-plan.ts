@@ -91,7 +91,8 @@ class Shrinker {
     );
     const { plan } = this;
     const requests = plan.requests.filter((one) => named.has(one));
-    const [first, last] = [requests[0], requests.at(-1)];
+    const first = requests[0];
+    const last = requests.at(-1);
     if (!first || !last || (yield* this.attempt({ ...plan, requests }))) return;
     const ends = witness.flatMap(({ planned, begunAt, endedAt }) =>
       planned ? planned.at + (endedAt ?? 0) - (begunAt ?? 0) : [],

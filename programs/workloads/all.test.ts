@@ -21,7 +21,8 @@ describe.each(Object.entries(CLUSTERS))('%s', (name, create) => {
   });
 
   it('accepts any part of the requests, with timeouts, errors and a run that ends early', () => {
-    const [workload, draw] = [createWorkload(name), createDraw(1, name)];
+    const workload = createWorkload(name);
+    const draw = createDraw(1, name);
     for (let seed = 0; seed < 12; seed++) {
       const cluster = create();
       const unreliable: Cluster = (request, server) => {
@@ -111,7 +112,8 @@ describe('final reads', () => {
 });
 
 it('rebuilds every read of a set whose values come and go', () => {
-  const [store, draw] = [createReadStore(), createDraw(1, 'reads')];
+  const store = createReadStore();
+  const draw = createDraw(1, 'reads');
   const reads = Array.from({ length: 40 }, () => [1, '1', [1], null, 2].filter(() => draw(3) > 0));
   const stored = reads.map((read) => store([...read, ...read]));
   expect(stored.map((rebuild) => rebuild().length)).toEqual(reads.map(({ length }) => length));

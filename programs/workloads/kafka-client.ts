@@ -85,7 +85,8 @@ function* assign(positions: Positions, keys: readonly string[]): Script {
 function* pollAndCommit(positions: Positions): Script {
   const polled = advance(positions, yield toPoll(positions));
   if (polled.size === 0) return;
-  const [name, offsets] = ['commit_offsets', Object.fromEntries(polled)];
+  const name = 'commit_offsets';
+  const offsets = Object.fromEntries(polled);
   yield { body: { type: name, offsets }, name, input: offsets, ...CONFLICT, ...ACKNOWLEDGEMENT };
 }
 

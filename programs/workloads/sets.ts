@@ -121,7 +121,8 @@ function describePass(history: readonly Operation[]): string {
 }
 
 function describeLoss(loss: Finding, history: readonly Operation[]): string {
-  const [value, { culprit, witness }] = [formatJson(loss.lost ?? null), loss];
+  const value = formatJson(loss.lost ?? null);
+  const { culprit, witness } = loss;
   const source = witness.find((one) => one !== culprit && isOk(one)) ?? culprit;
   const known =
     source.name === 'read'

@@ -21,7 +21,8 @@ function listNeighbours(shape: Shape, index: number, count: number): number[] {
   if (shape === 'total') return Array.from({ length: count }, (_, other) => other);
   if (shape === 'grid') {
     const side = Math.ceil(Math.sqrt(count));
-    const [right, left] = [(index + 1) % side > 0, index % side > 0];
+    const right = (index + 1) % side > 0;
+    const left = index % side > 0;
     return [index + side, index - side, right ? index + 1 : -1, left ? index - 1 : -1];
   }
   const branches = BRANCHES[shape];

@@ -15,7 +15,8 @@ export function findMissedVersion(run: FaultyRun): string | null {
   for (const { node, index } of selectEvents(run, { kind: 'step', type: 'subscribed' })) {
     const findLast = (type: string) =>
       selectEvents(run, { kind: 'deliver', node, type }).findLast((one) => one.index < index);
-    const [root, newest] = [findLast('kvs.getroot response'), findLast(SETROOT)];
+    const root = findLast('kvs.getroot response');
+    const newest = findLast(SETROOT);
     if (!root || !newest || newest.index < root.index || getVersion(newest) <= getVersion(root))
       continue;
     return citeEvent(

@@ -38,14 +38,16 @@ export function withQueuedCommands(claim: Claim): Claim {
     ...claim,
     ...(kinds && { memory: { eventKinds: [...kinds, ...EVENT_KINDS], isAboutTheEnd: true } }),
     monitor() {
-      const [own, queue] = [claim.monitor(), createMonitor()];
+      const own = claim.monitor();
+      const queue = createMonitor();
       return {
         see(event) {
           own.see(event);
           queue.see(event);
         },
         verdict(run) {
-          const [first, second] = [own.verdict(run), queue.verdict(run)];
+          const first = own.verdict(run);
+          const second = queue.verdict(run);
           return first.outcome === 'holds' && second.outcome !== 'holds' ? second : first;
         },
       };

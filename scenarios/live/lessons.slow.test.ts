@@ -42,7 +42,8 @@ test.each(LESSONS)('$lesson.id goes live with an edit that is still to come', (s
   for (const one of edited.slice(0, 3)) {
     const player = startLive(scenario, { ...one, ends: 0, open: true });
     expect(player.setup.pace).toBe(setup.pace);
-    const [finished, ordinary] = [unwrap(player.finish()), run(scenario, one)];
+    const finished = unwrap(player.finish());
+    const ordinary = run(scenario, one);
     // The lab cuts off endless polling and leaves its claims unknown. Finish decides them.
     const isCut = isBound(ordinary.ended);
     const verdicts = ordinary.verdicts.filter(({ claim, outcome }) => {

@@ -69,7 +69,8 @@ test('a held message waits for its release, and a dropped one is gone at once', 
   unwrap(player.act('timeout S1'));
   const find = (to) =>
     player.view.status.messages.findLast((one) => one.from === 'S1' && one.to === to);
-  const [held, dropped] = [find('S2'), find('S3')];
+  const held = find('S2');
+  const dropped = find('S3');
   const name = ({ from, to, type, n }) => `${from} ${to} ${type} ${n + 1}`;
   const list = () => player.view.status.messages.map(name);
   unwrap(player.act(`hold ${name(held)}; drop ${name(dropped)}`));

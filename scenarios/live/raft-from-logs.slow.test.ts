@@ -25,7 +25,8 @@ test.each(LEVELS)('the real Raft gives the votes of level %i', { timeout }, (lev
   const [timeOut] = unwrap(goLive('S1: 1 / S2: 1').player.act('timeout S1')).added;
   const texts = listSketches(level, byDepth(48, 1000));
   for (const text of texts) {
-    const [answers, spec] = [getAnswers(text), toSpec(text)];
+    const answers = getAnswers(text);
+    const spec = toSpec(text);
     const cluster = buildCluster(RAFT, spec);
     for (const name of text.match(/^S\d/gm) ?? []) {
       if (text.includes(`down: ${name}`)) continue;

@@ -132,7 +132,8 @@ export const store: LiveSystem = {
   suggestions: SUGGESTIONS,
   narrate: (bugs, size) => new StoreNarrator(bugs, size),
   build(bugs, size) {
-    const [isTransient, isCached] = [bugs.includes('no-disk'), bugs.includes('write-cache')];
+    const isTransient = bugs.includes('no-disk');
+    const isCached = bugs.includes('write-cache');
     const disk = isTransient ? 'transient' : isCached ? 'write cache' : 'sync';
     const handle = library('server', TIMEOUT, bugs.includes('blind-retry'));
     const clients = Object.entries(COLOURS)

@@ -10,7 +10,8 @@ import { twoPhase } from './two-phase.ts';
 const has = (node: string, value: Json) =>
   event('fact', { node, type: 'believes', data: { about: node, value } });
 const crashes = (node: string) => event('crash', { node });
-const [V1, V2] = [{ 'v1 in ballot 0': 'v1' }, { 'v2 in ballot 1': 'v2' }];
+const V1 = { 'v1 in ballot 0': 'v1' };
+const V2 = { 'v2 in ballot 1': 'v2' };
 
 it.each([
   [

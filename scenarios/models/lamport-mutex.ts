@@ -95,7 +95,8 @@ function node(p: string, processes: readonly string[]): NodeSpec {
   const others = processes.filter((q) => q !== p);
   const to = others.map((q) => `${q}/process`);
   const beats = ({ req }: Process, q: string) => {
-    const [ownClock = 0, otherClock = 0] = [req[p], req[q]];
+    const ownClock = req[p] ?? 0;
+    const otherClock = req[q] ?? 0;
     return (
       otherClock === 0 ||
       ownClock < otherClock ||

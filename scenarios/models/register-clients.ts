@@ -66,7 +66,8 @@ export function createRegisterModel(
 
 /** Creates a client that puts its own name as the value. */
 function client(name: string, putsAt: string, getsAt: string): NodeSpec {
-  const [key, args] = ['register', { value: name }];
+  const key = 'register';
+  const args = { value: name };
   const machine = defineMachine<object, { type: 'PutOk' } | GetOk>()().createMachine({
     context: {},
     // Two leaders may both decide this client's value, and both reply.

@@ -80,7 +80,8 @@ export const consistent = invariant<RmState>(
   (rmState, erased) => {
     const findInState = (state: RmState) =>
       [...Object.entries(rmState), ...erased].find(([, is]) => is === state)?.[0];
-    const [committed, aborted] = [findInState('committed'), findInState('aborted')];
+    const committed = findInState('committed');
+    const aborted = findInState('aborted');
     if (committed && committed === aborted) return `${committed} has both committed and aborted.`;
     return committed && aborted ? `${committed} has committed, and ${aborted} has aborted.` : null;
   },

@@ -221,7 +221,8 @@ function findStaleList(run: FaultyRun): string | null {
   if (!later.some(({ type }) => type === 'resumes'))
     return citeEvent(task, () => `the master sent a task that no process of ${node} answered`);
   // A send that only buffers its task returns without waiting for a reply.
-  const [before, last] = [later.find(isSendEnd), later.findLast(isSendEnd)];
+  const before = later.find(isSendEnd);
+  const last = later.findLast(isSendEnd);
   return last !== before && last?.why === 'ok'
     ? citeEvent(last, () => `the master buffered its last task, because its list lacked ${node}`)
     : null;

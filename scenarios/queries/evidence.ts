@@ -25,7 +25,8 @@ export function findUnmarkedQuery(run: FaultyRun): string | null {
 /** Finds a computation that no commit followed before the next one. */
 export function findRollback(run: FaultyRun): string | null {
   const [first = 0, second = 0] = run.violation?.witness ?? [];
-  const [handlers, query] = [mapHandlers(run), findViolatedQuery(run)];
+  const handlers = mapHandlers(run);
+  const query = findViolatedQuery(run);
   const isCommitted = selectEvents(run, { kind: 'send', type: 'COMMIT' }).some(
     ({ index, data }) => {
       // The job "A: P" commits only P.

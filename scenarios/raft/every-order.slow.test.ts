@@ -14,7 +14,8 @@ import { SCENARIOS } from './scenarios.ts';
 const ALL = ['S1', 'S2', 'S3', 'S4'];
 
 const timer = (type) => (to) => ({ to, input: { type, key: '' } });
-const [campaigns, heartbeat] = [timer('electionTimeout'), timer('heartbeat')];
+const campaigns = timer('electionTimeout');
+const heartbeat = timer('heartbeat');
 const leaderTimeout = timer('leaderTimeout');
 const restarts = (to, restart = 'with its disk') => ({ to, restart });
 
@@ -107,7 +108,8 @@ function disruption(story, before, breaks, fixes) {
   };
 }
 
-const [REFUSED, BY_LOGS] = ['votes-refused', 'pre-vote-by-logs'];
+const REFUSED = 'votes-refused';
+const BY_LOGS = 'pre-vote-by-logs';
 const REMOVED = [[removes('S1', 'O#1', 'S3'), ALL]];
 
 const isDeposed = ([first]) => (first.value === 'leader' ? null : 'Deposed');

@@ -76,7 +76,8 @@ export function findSlowRenewal(run: FaultyRun): string | null {
       (one) => one.node === node && one.at > starts && getHeard(one) > Number(peerPart),
     );
     if (!renewal || renewal.at <= at) continue;
-    const [lease, took] = [at - starts, renewal.at - starts];
+    const lease = at - starts;
+    const took = renewal.at - starts;
     const lasted = `${node}’s lease lasted ${formatRoundedTime(lease, took)}`;
     return `${lasted}, and its renewal took ${formatRoundedTime(took, lease)}.`;
   }

@@ -15,7 +15,8 @@ export function findTimedOutRead(run: FaultyRun): string | null {
 
 /** Finds a write that its client never learned of: a put that stays, or else a remove. */
 export function findUnacknowledgedWrite(run: FaultyRun): string | null {
-  const [calls, timeouts] = [selectEvents(run, { kind: 'begin' }), selectEvents(run, TIMEOUT)];
+  const calls = selectEvents(run, { kind: 'begin' });
+  const timeouts = selectEvents(run, TIMEOUT);
   const ends = selectEvents(run, { kind: 'fact', type: 'committed' }).map(({ request }) => {
     const call = calls.find((one) => one.request === request);
     return timeouts.find(({ node, n }) => node === call?.node && n === call.n);

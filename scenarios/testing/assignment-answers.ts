@@ -91,11 +91,13 @@ export function solve(id: string, starter = readStarter(id)): string {
 
 const [CLOCKS, BROADCAST, ABD, SET, PAXOS, COMMIT] = Object.keys(SOLUTIONS);
 const STAMPS = 'stamps-match-happens-before';
-const [CAUSES, HELD] = ['causes-are-delivered-first', 'every-post-is-delivered'];
+const CAUSES = 'causes-are-delivered-first';
+const HELD = 'every-post-is-delivered';
 const CANCELS = 'a-remove-cancels-exactly-the-adds-it-saw';
 const GOES_BACK = 'reads-never-go-back';
 const LATEST = 'a-promise-reports-the-latest-proposal';
-const [FOLLOWS, FINISHES] = ['participants-follow-the-decision', 'every-participant-finishes'];
+const FOLLOWS = 'participants-follow-the-decision';
+const FINISHES = 'every-participant-finishes';
 const MAXIMUM = 'Math.max(own, _message.stamp[i])';
 const IS_READY = /clock\.every.*/;
 const WRITE_BACK = /me.callMany\(replica, 'store', latest.*/;

@@ -82,7 +82,8 @@ interface RunContents {
 }
 
 function scanRun(scenario: Scenario, spec: RunSpec): RunContents {
-  const [nodes, clients] = [new Set<NodeId>(), new Set<NodeId>()];
+  const nodes = new Set<NodeId>();
+  const clients = new Set<NodeId>();
   const messages: MessageName[] = [];
   const { ends } = run(scenario, spec, {
     skipFingerprint: true,
@@ -122,7 +123,8 @@ function listEdits(scenario: Scenario, spec: RunSpec): readonly NamedEdit[] {
     return n === 1 && copy === 0 && (clients.includes(from) || clients.includes(to));
   };
   const server = nodes.find((node) => !clients.includes(node));
-  const [soon, later] = [Math.floor(ends / 6), Math.floor(ends / 3)];
+  const soon = Math.floor(ends / 6);
+  const later = Math.floor(ends / 3);
   return [
     ...messages.filter(shouldDrop).slice(0, MESSAGES).map(dropMessage),
     ...clients.map((to): NamedEdit => {

@@ -33,7 +33,8 @@ export async function* withBuilds(
 ): AsyncIterable<Figures> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
   try {
-    const [before, after] = [join(folder, 'before.mjs'), join(folder, 'after.mjs')];
+    const before = join(folder, 'before.mjs');
+    const after = join(folder, 'after.mjs');
     writeFileSync(after, await bundle(TASK_PROGRAM, 'es'));
     const extracted = extractCommit(commit, folder);
     if (extracted.ok) writeFileSync(before, await bundle(TASK_PROGRAM, 'es', folder));

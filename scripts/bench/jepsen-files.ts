@@ -29,7 +29,8 @@ export function generateKeyValue(operations: number, isStale: boolean): string {
   const firsts = new Map<number, string>();
   let isBugDue = isStale;
   return generate({ operations, clients: 10, timeouts: 0 }, (pick, number) => {
-    const [name, key] = [['get', 'get', 'append', 'append', 'put'][pick(5)], pick(100)];
+    const name = ['get', 'get', 'append', 'append', 'put'][pick(5)];
+    const key = pick(100);
     const format = (value: string): string => `:f :${name}, :key "${key}", :value ${value}`;
     const piece = `x${number}y`;
     const execute = (done: number): string => {
@@ -55,7 +56,8 @@ export function generateKeyValue(operations: number, isStale: boolean): string {
 export function generateRegister(operations: number): string {
   let value = 'nil';
   return generate({ operations, clients: 5, timeouts: 10 }, (pick) => {
-    const [writes, written] = [pick(2) === 0, `${pick(5)}`];
+    const writes = pick(2) === 0;
+    const written = `${pick(5)}`;
     const format = (text: string): string => `:f :${writes ? 'write' : 'read'}, :value ${text}`;
     const execute = (): string => format(writes ? (value = written) : value);
     return { fields: format(writes ? written : 'nil'), writes, execute };
@@ -105,7 +107,7 @@ function generate(shape: Shape, createCall: (pick: Pick, number: number) => Call
     return { process, call: null, result: null };
   });
   const lines: string[] = [];
-  for (let [begun, ended] = [0, 0]; ended < shape.operations;) {
+  for (let begun = 0, ended = 0; ended < shape.operations;) {
     const client = clients[pick(shape.clients)]!;
     const { process, call, result } = client;
     if (!call && begun < shape.operations) {

@@ -6,7 +6,8 @@ import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { median, printFigures } from './figure.ts';
 
-const [small, large] = [buildIndex(10_000), buildIndex(100_000)];
+const small = buildIndex(10_000);
+const large = buildIndex(100_000);
 const ratios = Array.from({ length: 41 }, (_, n) => timeLayout(large, n) / timeLayout(small, n));
 printFigures({ 'timeline.layout.100k.of10k': median(ratios) });
 

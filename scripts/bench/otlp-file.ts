@@ -13,7 +13,8 @@ const ORIGIN = 1_700_000_000_000_000;
 export function createOtlp(spans: number, shape: OtlpShape, attributes = 10): string {
   const byService = Array.from({ length: SERVICES }, (): string[] => []);
   for (let n = 0; n < spans; n++) {
-    const [request, depth] = [Math.floor(n / SPANS_PER_REQUEST), n % SPANS_PER_REQUEST];
+    const request = Math.floor(n / SPANS_PER_REQUEST);
+    const depth = n % SPANS_PER_REQUEST;
     const start = ORIGIN + request * 2000 + depth * 300;
     const isRoot = shape === 'single' ? n === 0 : depth === 0;
     const duration = isRoot && shape === 'single' ? spans * 200 + 9000 : 9000 - depth * 700;

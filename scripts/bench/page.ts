@@ -124,8 +124,12 @@ function drawLines(): (frame: number) => void {
   const canvas = document.querySelector<HTMLCanvasElement>('body > canvas');
   const brush = canvas?.getContext('2d');
   if (!canvas || !brush) throw new Error('The benchmark page has no canvas.');
-  const [width, height] = [1000, 600];
-  if (canvas.width !== width) [canvas.width, canvas.height] = [width, height];
+  const width = 1000;
+  const height = 600;
+  if (canvas.width !== width) {
+    canvas.width = width;
+    canvas.height = height;
+  }
   const gap = height / LANES;
   const lines = Array.from({ length: 5000 }, (_, i) => {
     return { x: (i * 7919) % width, y: (i % (LANES - 1)) * gap };

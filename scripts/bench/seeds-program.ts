@@ -67,7 +67,8 @@ async function benchSeeds(): Promise<Figures> {
 }
 
 async function timeSeeds(threads: readonly Worker[], skipped: number, count: number) {
-  const [started, cpuSeconds] = [performance.now(), cpuStopwatch()];
+  const started = performance.now();
+  const cpuSeconds = cpuStopwatch();
   threads.forEach((thread, n) => {
     const before = n * SEEDS.all + skipped;
     thread.postMessage({ first: before + 1, last: before + count } satisfies SeedRange);

@@ -34,7 +34,8 @@ function runTask(task: Task): TaskResult {
 
 function timeRaft({ mode, round }: Extract<Task, { do: 'raft' }>): TaskResult {
   const outcomes: string[] = [];
-  let [cpuSeconds, work] = [0, 0];
+  let cpuSeconds = 0;
+  let work = 0;
   for (let n = 1; n <= SEEDS_PER_ROUND; n++) {
     const elapsed = cpuStopwatch();
     const recorder = mode === 'recorded' ? recordRaftTrace() : recordFingerprint();

@@ -22,7 +22,8 @@ export interface SuiteCommand {
 }
 
 /** A model with random faults first runs a few seeds, which find most bugs, and later many. */
-const [FEW_SEEDS, MANY_SEEDS] = [40, 400];
+const FEW_SEEDS = 40;
+const MANY_SEEDS = 400;
 
 /** Enough for every combination of Raft's features, twice. */
 const BROADEST_SEEDS = 2 * COMBINATIONS;

@@ -26,7 +26,8 @@ export async function describeDivergence(
   one: Engine,
   other: Engine,
 ): Promise<string> {
-  const [here, there] = [await one.events(spec), await other.events(spec)];
+  const here = await one.events(spec);
+  const there = await other.events(spec);
   const difference = firstDifference(toComparable(here), toComparable(there));
   const link = writeLink({ spec, view: {} });
   const what = difference

@@ -75,7 +75,8 @@ export function parseSoakOptions(
   const problem = validateOptions(read.value);
   if (problem !== null) return err(problem);
   const number = (option: string, fallback: number) => Number(values.get(option) ?? fallback);
-  const [faultRuns, each] = [number('faults', 0), number('each', 0)];
+  const faultRuns = number('faults', 0);
+  const each = number('each', 0);
   const scope = selectScope(names, scenarios);
   if (!scope.ok) return scope;
   const stages = selectStages(values.get('only'), each);

@@ -31,7 +31,12 @@ function readDeclared(protocol: Protocol): DeclaredLesson {
     `“${title}” declares the same steps in every variant`,
   );
   return {
-    ...{ title, concept, setting, explanation, fix, seed },
+    title,
+    concept,
+    setting,
+    explanation,
+    fix,
+    seed,
     variants: variants.map(({ story: _, ...variant }) => variant),
     claims,
     parameters,

@@ -185,7 +185,8 @@ describe.each([
       search.advance(Infinity);
       return toShardResult(search);
     });
-    const [merged, { states, findings }] = [mergeShards(parts), protocol.search(options)];
+    const merged = mergeShards(parts);
+    const { states, findings } = protocol.search(options);
     expect(merged).toMatchObject({ states, findings });
   });
 

@@ -25,10 +25,8 @@ describe('an arc', () => {
     await fc.assert(
       fc.property(id, id, id, (one, other, position) => {
         fc.pre(one !== other);
-        const [there, back] = [
-          { after: one, upto: other },
-          { after: other, upto: one },
-        ];
+        const there = { after: one, upto: other };
+        const back = { after: other, upto: one };
         expect(isOnArc(there, position)).toBe(!isOnArc(back, position));
       }),
     );

@@ -27,7 +27,8 @@ describe('an exponential duration', () => {
   it('never increases with the draw', async () => {
     await fc.assert(
       fc.property(u32, u32, fc.nat(10_000_000), (a, b, mean) => {
-        const [smaller, larger] = [Math.min(a, b), Math.max(a, b)];
+        const smaller = Math.min(a, b);
+        const larger = Math.max(a, b);
         expect(exponential(mean, smaller)).toBeGreaterThanOrEqual(exponential(mean, larger));
       }),
     );

@@ -73,7 +73,10 @@ export function hashName(name: string): number {
 function hashNewName(name: string): number {
   const hash = hashText(name) | 0;
   if (name.length > MAX_CACHED_LENGTH) return hash;
-  if (++cachedNames > MAX_CACHED_NAMES) [nameHashes, cachedNames] = [createNameTable(), 1];
+  if (++cachedNames > MAX_CACHED_NAMES) {
+    nameHashes = createNameTable();
+    cachedNames = 1;
+  }
   nameHashes[name] = hash;
   return hash;
 }

@@ -27,10 +27,8 @@ describe('a uniform integer below a count', () => {
   it('stays in range and is monotonic in the draw', async () => {
     await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 32 }), u32, u32, (count, a, b) => {
-        const [low, high] = [
-          uniformBelow(count, Math.min(a, b)),
-          uniformBelow(count, Math.max(a, b)),
-        ];
+        const low = uniformBelow(count, Math.min(a, b));
+        const high = uniformBelow(count, Math.max(a, b));
         expect(low).toBeGreaterThanOrEqual(0);
         expect(low).toBeLessThanOrEqual(high);
         expect(high).toBeLessThan(count);
@@ -96,7 +94,8 @@ describe('a probability', () => {
   it('hits whenever a smaller one does', async () => {
     await fc.assert(
       fc.property(fc.nat(1000), fc.nat(1000), u32, (a, b, draw) => {
-        const [small, large] = [ratio(Math.min(a, b), 1000), ratio(Math.max(a, b), 1000)];
+        const small = ratio(Math.min(a, b), 1000);
+        const large = ratio(Math.max(a, b), 1000);
         expect(isDrawHit(small, draw) && !isDrawHit(large, draw)).toBe(false);
       }),
     );

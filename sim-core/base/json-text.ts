@@ -65,7 +65,8 @@ function parse(visitor: Visitor): Result<JsonText> {
 }
 
 function applyEdits(text: string, edits: readonly Edit[]): string {
-  let [edited, end] = ['', 0];
+  let edited = '';
+  let end = 0;
   for (const { offset, length, content = ' ' } of edits.toSorted((a, b) => a.offset - b.offset)) {
     edited += text.slice(end, offset) + content;
     end = offset + length;

@@ -23,7 +23,8 @@ export function sortDescending(numbers: number[]): number[] {
  * else `length`.
  */
 export function bisect(length: number, isBefore: (index: number) => boolean): number {
-  let [low, high] = [0, length];
+  let low = 0;
+  let high = length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (isBefore(middle)) low = middle + 1;

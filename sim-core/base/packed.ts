@@ -13,9 +13,12 @@ import { isObject, type Fields } from './fields.ts';
 import type { Json } from './json.ts';
 
 /** The fields whose lists have no order. */
-export const [SET, MAP] = ['$set', '$map'];
+export const SET = '$set';
+export const MAP = '$map';
 
-export const [LITERAL, CLASS, ITEMS] = ['$literal', '$class', '$items'];
+export const LITERAL = '$literal';
+export const CLASS = '$class';
+export const ITEMS = '$items';
 
 /** Returns the key under which a field is packed. */
 export function escapeKey(name: string): string {

@@ -31,14 +31,13 @@ export function toPlainOrder(value: Json): Json {
 
 /** True if one of these fields has another order or other `undefined` fields than before. */
 export function isReordered(before: Fields, after: Fields, fields: readonly string[]): boolean {
-  const [old, now] = [
-    getFields(before[EXACT_FIELD] ?? null),
-    getFields(after[EXACT_FIELD] ?? null),
-  ];
+  const old = getFields(before[EXACT_FIELD] ?? null);
+  const now = getFields(after[EXACT_FIELD] ?? null);
   const describe = (exact: Json | undefined, packed: Json = null): string =>
     canonical(listKeys(exact === undefined ? packed : decode(exact, packed)));
   return fields.some((field) => {
-    const [a, b] = [getOwn(old, field), getOwn(now, field)];
+    const a = getOwn(old, field);
+    const b = getOwn(now, field);
     return a !== b && describe(a, before[field]) !== describe(b, after[field]);
   });
 }

@@ -57,10 +57,8 @@ export const MAX_RUN_TIME: number = 36_600 * DAY;
 /** Formats a time without rounding, in its largest units: "2 days 3 h 5 ms". */
 export function formatLongTime(micros: Micros): string {
   const days = Math.floor(micros / DAY);
-  const [hours, minutes] = [
-    Math.floor((micros % DAY) / HOUR),
-    Math.floor((micros % HOUR) / MINUTE),
-  ];
+  const hours = Math.floor((micros % DAY) / HOUR);
+  const minutes = Math.floor((micros % HOUR) / MINUTE);
   const rest = micros % MINUTE;
   const parts = [
     days && `${days} ${days === 1 ? 'day' : 'days'}`,

@@ -58,7 +58,8 @@ describe('the step budget', () => {
 
   it('covers all keys, so two hard keys get half each', () => {
     const history = parseDrawing(drawing).flatMap((one) => {
-      const [begun, ended] = [2 * one.begun, 2 * one.ended];
+      const begun = 2 * one.begun;
+      const ended = 2 * one.ended;
       return [
         { ...one, begun, ended },
         { ...one, key: 'y', begun: begun + 1, ended: ended + 1 },

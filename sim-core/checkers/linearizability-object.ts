@@ -218,7 +218,8 @@ export class ObjectChecker {
     if (operations.length > MAX_BISECTED) return null;
     const ended = operations.filter((one) => one.ended !== Infinity);
     ended.sort((a, b) => a.ended - b.ended);
-    let [low, high] = [0, ended.length - 1];
+    let low = 0;
+    let high = ended.length - 1;
     while (low < high) {
       const middle = (low + high) >>> 1;
       const last = ended[middle];

@@ -50,8 +50,10 @@ describe('an update', () => {
     // Each client reads, and later writes the value that it read plus one.
     await fc.assert(
       fc.property(fc.shuffledSubarray([0, 0, 1, 1, 2, 2], { minLength: 6 }), (turns) => {
-        const [seen, story] = [new Map<number, number>(), [] as EventBuilder[]];
-        let [version, held] = [1, 0];
+        const seen = new Map<number, number>();
+        const story = [] as EventBuilder[];
+        let version = 1;
+        let held = 0;
         for (const who of turns) {
           const name = 'ABC'[who] ?? '';
           const read = seen.get(who);

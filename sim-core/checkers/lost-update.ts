@@ -41,7 +41,8 @@ export function lostUpdate(info: ClaimInfo): Claim {
           const commit = readFact(event, 'committed');
           if (!commit) return;
           const { key, version } = commit;
-          const [basis, before] = [reads.get(`${client} ${key}`), writes.get(key)];
+          const basis = reads.get(`${client} ${key}`);
+          const before = writes.get(key);
           writes.set(key, { version, event: event.index });
           if (client === '') return;
           // A client knows the version that it wrote itself.

@@ -109,7 +109,8 @@ export function timeBetween(
     ...info,
     unit: 'µs',
     gauge() {
-      let [first, last] = [-1, -1];
+      let first = -1;
+      let last = -1;
       return {
         eventKinds,
         see(event) {

@@ -67,7 +67,8 @@ function listViolated({ findings }: SearchReport): string[] {
 
 function describeProgress(search: StateSearch): string {
   const report = search.report();
-  const [{ states, depth }, found] = [report, listViolated(report)];
+  const { states, depth } = report;
+  const found = listViolated(report);
   const varying = search.config.derived && findMostVarying(search);
   return [
     `${formatNumber(states)} states, depth ${depth}`,

@@ -4,8 +4,10 @@ import { computeUpperTail, testRate } from './binomial.ts';
 
 /** The definition, in integers. */
 function computeExactTail(count: number, runs: number, percent: number): number {
-  const [n, p] = [BigInt(runs), BigInt(percent)];
-  let [sum, ways] = [0n, 1n];
+  const n = BigInt(runs);
+  const p = BigInt(percent);
+  let sum = 0n;
+  let ways = 1n;
   for (let k = 0n; k <= n; k++) {
     if (k >= count) sum += ways * p ** k * (100n - p) ** (n - k);
     ways = (ways * (n - k)) / (k + 1n);

@@ -29,7 +29,8 @@ export function computeUpperTail(count: number, runs: number, rate: number): num
   if (rate >= 1) return 1;
   const odds = rate / (1 - rate);
   const mode = Math.floor((runs + 1) * rate);
-  let [tail, total] = [0, 0];
+  let tail = 0;
+  let total = 0;
   const add = (successes: number, term: number): void => {
     total += term;
     if (successes >= count) tail += term;

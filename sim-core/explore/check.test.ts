@@ -103,7 +103,8 @@ describe('the sum of tallies', () => {
     await fc.assert(
       fc.property(runs, fc.nat(), (tallies, cut) => {
         const index = cut % tallies.length;
-        const [early, late] = [tallies.slice(0, index), tallies.slice(index)];
+        const early = tallies.slice(0, index);
+        const late = tallies.slice(index);
         expect(addTallies(sum(late), sum(early))).toEqual(sum(tallies));
       }),
     );
@@ -147,10 +148,8 @@ describe('a claim whose premise was never met', () => {
 
 describe('a check of a scenario', () => {
   test('gives a row for every claim of the variant, in the lesson’s order', () => {
-    const [first, second] = [
-      { first: 1, last: 3 },
-      { first: 4, last: 6 },
-    ];
+    const first = { first: 1, last: 3 };
+    const second = { first: 4, last: 6 };
     for (const { id, expect: expectations } of lesson.variants) {
       const [a, b] = [first, second].map((seeds) => {
         return tallyRuns(scenario, { variant: id, parameters: {} }, seeds);

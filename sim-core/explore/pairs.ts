@@ -15,7 +15,8 @@ export function pairRows(
   getTally: (variant: string) => Tally | null,
 ): readonly CheckRow[] {
   return (lesson.pairs ?? []).flatMap((pair) => {
-    const [less, more] = [getTally(pair.less), getTally(pair.than)];
+    const less = getTally(pair.less);
+    const more = getTally(pair.than);
     return less && more
       ? [pairRow(lesson, pair, getValues(less, pair), getValues(more, pair))]
       : [];

@@ -148,7 +148,8 @@ class CurveSampler {
   }
 
   private differ(from: number, until: number, runs: number): boolean {
-    const [before, after] = [this.sampledAt(from, runs), this.sampledAt(until, runs)];
+    const before = this.sampledAt(from, runs);
+    const after = this.sampledAt(until, runs);
     const rose = after.filter((is, run) => is && !before[run]).length;
     const fell = before.filter((was, run) => was && !after[run]).length;
     return isBeyondNoise(rose, fell, runs);
@@ -159,7 +160,8 @@ class CurveSampler {
     const probabilityAt = (moment: number): number =>
       this.sampledAt(moment, runs).filter(Boolean).length / runs;
     const points = moments.map((moment) => {
-      const [event = -1, until = null] = [events[moment - 1], events[moment]];
+      const event = events[moment - 1] ?? -1;
+      const until = events[moment] ?? null;
       return { event, until, chance: probabilityAt(moment) };
     });
     const jumps = moments

@@ -96,7 +96,8 @@ const WINDOW_DELIVERIES = 60;
  * the whole run is no longer than that.
  */
 function findWindow(trace: Trace, { verdicts }: RunResult): TimeWindow | null {
-  const [deliveries, commands] = [listEvents(trace, 'deliver'), listEvents(trace, 'command')];
+  const deliveries = listEvents(trace, 'deliver');
+  const commands = listEvents(trace, 'command');
   if (deliveries.length <= 2 * WINDOW_DELIVERIES) return null;
   const violation = verdicts
     .find(({ outcome, kind }) => {
@@ -160,7 +161,8 @@ function listArrivals(trace: Trace, window: TimeWindow | null): Arrival[] {
   const arrivalsByLane = trace.nodes.map((): number[] => []);
   const arrivals: Arrival[] = [];
   for (let event = 0; event < trace.length; event++) {
-    const [lane, sent] = [trace.lane(event), trace.cause(event)];
+    const lane = trace.lane(event);
+    const sent = trace.cause(event);
     const laneArrivals = arrivalsByLane[lane];
     if (!laneArrivals || trace.kind(event) !== 'deliver' || trace.kind(sent) !== 'send') continue;
     if (window && (trace.at(event) < window.from || trace.at(event) > window.until)) continue;

@@ -105,7 +105,8 @@ function findDifferences(lesson: Lesson, search: VariantSearch): string[] {
   const expect = variants.find(({ id }) => id === search.variant)?.expect ?? {};
   return claims.flatMap(({ name }) => {
     if (!safetyClaims.includes(name) || !search.judged.includes(name)) return [];
-    const [is, outcome] = [expect[name]?.is ?? 'holds', getOutcome(search, name)];
+    const is = expect[name]?.is ?? 'holds';
+    const outcome = getOutcome(search, name);
     if (outcome === (is === 'holds' ? 'holds' : 'violated')) return [];
     // A derived model says by itself what it cannot check. That contradicts nothing.
     if (outcome === 'not judged' && search.isDerived) return [];

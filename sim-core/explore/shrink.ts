@@ -101,7 +101,8 @@ export function* compactRun(
   const whole = runCluster(cluster, spec, { record: true });
   const claim = findViolatedClaim(scenario, cluster, whole, requested);
   if (!claim.ok) return claim;
-  const [trace, { name }] = [getTrace(whole), claim.value];
+  const trace = getTrace(whole);
+  const { name } = claim.value;
   const last = whole.verdicts.find((one) => one.claim === name)?.witness.at(-1);
   const interventions = spec.interventions.filter((one) => !whole.notApplied.includes(one));
   const trials = new Trials(cluster, claim.value, [], true);

@@ -43,7 +43,8 @@ export function swapInSteps(
 ): readonly Intervention[] {
   const taken = followed.taken.filter((one) => one !== null);
   const findStep = (event: number): number => taken.findLastIndex((one) => one.event <= event);
-  const [from, until] = [findStep(first), findStep(second)];
+  const from = findStep(first);
+  const until = findStep(second);
   const { past } = lightCone(trace, trace.cause(second));
   const isEarly = ({ event }: TakenStep, index: number): boolean =>
     index < from || index === until || event <= (past[trace.lane(event)] ?? -1);

@@ -24,7 +24,8 @@ export function checkDecidedRuns(scenario: Scenario, variant: string, tally: Tal
     if (row.violated > 0 || first === null) return { ...row, unknown: times };
     const advice = runExample(scenario, toSeedSpec(scenario, variant, first), row.claim).sentence;
     const where = `${times} of ${count(row.runs, 'run')}, first with seed ${first}`;
-    const [ok, doubt] = [row.ok || mayHappen, `Unknown in ${where}. ${advice}`];
+    const ok = row.ok || mayHappen;
+    const doubt = `Unknown in ${where}. ${advice}`;
     return { ...row, ok, unknown: times, sentence: ok ? doubt : `${row.sentence} ${doubt}` };
   });
 }

@@ -67,7 +67,8 @@ export function breakConnection(
   [a, b]: readonly [NodeId, NodeId],
   cause: number,
 ): boolean {
-  const [one, other] = [world.byName.get(a), world.byName.get(b)];
+  const one = world.byName.get(a);
+  const other = world.byName.get(b);
   const connection = one && other ? findConnection(world, one, other) : undefined;
   if (!connection?.up) return false;
   sever(world, connection, cause);

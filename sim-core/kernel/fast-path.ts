@@ -246,7 +246,8 @@ class FastStep {
 
 function hasChange(context: object, changes: object): boolean {
   // Contexts are plain data with string keys.
-  const [before, after] = [context, changes] as [Payload, Payload];
+  const before = context as Payload;
+  const after = changes as Payload;
   for (const field in after) {
     const value = after[field];
     if (value === undefined || !Object.is(value, before[field])) return true;
@@ -300,7 +301,8 @@ function inherit(own: FlatState, root: FlatState): FlatState {
     transitions[type] = first.concat(root.transitions[type] ?? root.wildcard);
   }
   const { entry, exit, snapshotFields } = own;
-  const [wildcard, always] = [own.wildcard.concat(root.wildcard), own.always.concat(root.always)];
+  const wildcard = own.wildcard.concat(root.wildcard);
+  const always = own.always.concat(root.always);
   return { transitions, wildcard, always, entry, exit, snapshotFields };
 }
 

@@ -27,7 +27,8 @@ export class PayloadSummary {
   /** Summarises this payload. Throws if it has a reserved field. */
   update(payload: Payload): void {
     if (this.isSame(payload)) return;
-    let [length, isFlat] = [0, true];
+    let length = 0;
+    let isFlat = true;
     for (const field in payload) {
       assert(
         field !== 'type' && field !== 'from' && field !== 'request' && field !== 'replyTo',

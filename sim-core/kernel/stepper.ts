@@ -303,7 +303,8 @@ export function isAwaitedInput(state: MachineState, input: Input): boolean {
 
 /** Returns the paths of the states that are active in `after` but not in `before`. */
 export function statesEntered(before: MachineState | null, after: MachineState): readonly string[] {
-  const [valueBefore, valueAfter] = [before?.value as Json | undefined, after.value as Json];
+  const valueBefore = before?.value as Json | undefined;
+  const valueAfter = after.value as Json;
   if (valueBefore === valueAfter) return NO_PATHS;
   const activeBefore = valueBefore === undefined ? NO_PATHS : listPaths(valueBefore);
   return listPaths(valueAfter).filter((path) => !activeBefore.includes(path));

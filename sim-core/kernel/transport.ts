@@ -125,7 +125,8 @@ const DUPLICATE: DeliveryOutcome = { type: 'duplicate', why: '' };
 
 /** Applies an edit now. Returns false if its message is not in flight, or if nothing changes. */
 export function editFlight(world: World, edit: FlightEdit): boolean {
-  const [from, to] = [world.byName.get(edit.from), world.byName.get(edit.to)];
+  const from = world.byName.get(edit.from);
+  const to = world.byName.get(edit.to);
   const link = from && to ? findLink(world, from, to) : undefined;
   const flight = link && (findFlight(link, edit) ?? findSimilarFlight(world, link, edit));
   if (!link || !flight) return false;

@@ -19,7 +19,8 @@ describe('the same spec', () => {
   it('gives the same run', async () => {
     await fc.assert(
       fc.property(anyGossip(), (config) => {
-        const [one, other] = [runTiny(config), runTiny(config)];
+        const one = runTiny(config);
+        const other = runTiny(config);
         expect(other.fingerprint).toBe(one.fingerprint);
         expect(serializeTrace(other.trace.data)).toBe(serializeTrace(one.trace.data));
       }),

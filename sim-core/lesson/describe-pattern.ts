@@ -65,7 +65,8 @@ const NOUNS: Partial<Readonly<Record<EventKind, string>>> = {
 };
 
 export function formatOrdinal(n: number): string {
-  const [tens, ones] = [n % 100, n % 10];
+  const tens = n % 100;
+  const ones = n % 10;
   if (tens >= 11 && tens <= 13) return `${n}th`;
   return `${n}${ones === 1 ? 'st' : ones === 2 ? 'nd' : ones === 3 ? 'rd' : 'th'}`;
 }

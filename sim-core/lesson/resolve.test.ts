@@ -44,7 +44,8 @@ describe('a link', () => {
   });
 
   test('with a parameter at its default value equals the link without it', () => {
-    const [given, omitted] = [resolve('#/store/counter?think=20'), resolve('#/store/counter')];
+    const given = resolve('#/store/counter?think=20');
+    const omitted = resolve('#/store/counter');
     expect(given).toEqual(omitted);
     expect(resolve('#/store/counter?think=21')).toMatchObject({
       value: { link: { spec: { parameters: { think: 21 } } } },
@@ -115,7 +116,8 @@ test('nearest returns a name only if it is close', () => {
 
 describe('a replay', () => {
   const spec = { scenario: 'a', parameters: {}, interventions: [] };
-  const [seen, other] = ['0123456789abcdef', 'fedcba9876543210'];
+  const seen = '0123456789abcdef';
+  const other = 'fedcba9876543210';
 
   test('reports an identical run, or the cause of the difference', () => {
     const link = { spec, view: {}, fingerprint: seen, format: ENGINE_FORMAT };

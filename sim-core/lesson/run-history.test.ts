@@ -17,7 +17,9 @@ it.each([
 });
 
 it('describes the order of two events, even if they are simultaneous', () => {
-  const [one, next, later] = [eventAt(500, 0), eventAt(500, 1), eventAt(2_100, 2)];
+  const one = eventAt(500, 0);
+  const next = eventAt(500, 1);
+  const later = eventAt(2_100, 2);
   expect(beforeOrAfter(one, next)).toBe('at the same moment, just before');
   expect(beforeOrAfter(next, one)).toBe('at the same moment, just after');
   expect(beforeOrAfter(one, later)).toBe('1.6 ms before');
@@ -25,7 +27,8 @@ it('describes the order of two events, even if they are simultaneous', () => {
 });
 
 it('finds the earlier of two events, either of which may be missing', () => {
-  const [one, next] = [eventAt(500, 0), eventAt(500, 1)];
+  const one = eventAt(500, 0);
+  const next = eventAt(500, 1);
   expect(pickEarlier(next, one)).toBe(one);
   expect(pickEarlier(null, next)).toBe(next);
   expect(pickEarlier(next, null)).toBe(next);

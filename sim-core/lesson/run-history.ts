@@ -68,7 +68,8 @@ function createRunHistory(
   const all = (pattern: Pattern): readonly TraceEvent[] => {
     const earlier = pattern.after ? first(pattern.after) : null;
     if (pattern.after && !earlier) return [];
-    const [from, { kind }] = [earlier ? earlier.index : -1, pattern];
+    const from = earlier ? earlier.index : -1;
+    const { kind } = pattern;
     return events.filter((event) => {
       if (event.kind !== kind || event.index <= from) return false;
       return matchesFields(pattern, event, getEntered(event));

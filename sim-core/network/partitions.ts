@@ -86,13 +86,15 @@ function isInDifferentGroups(
   to: NodeId,
 ): boolean {
   const findGroup = (node: NodeId) => groups.findIndex((group) => group.includes(node));
-  const [a, b] = [findGroup(from), findGroup(to)];
+  const a = findGroup(from);
+  const b = findGroup(to);
   return a >= 0 && b >= 0 && a !== b;
 }
 
 /** True if two nodes are farther apart on the ring than the neighbours needed for a majority. */
 function isOutOfReach(ring: readonly NodeId[], from: NodeId, to: NodeId): boolean {
-  const [a, b] = [ring.indexOf(from), ring.indexOf(to)];
+  const a = ring.indexOf(from);
+  const b = ring.indexOf(to);
   if (a < 0 || b < 0) return false;
   const distance = a < b ? b - a : a - b;
   const others = ring.length >> 1; // a majority minus the node itself

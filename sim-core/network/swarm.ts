@@ -187,7 +187,8 @@ function clogs(plan: SwarmContext, node: NodeId): TimedFault[] {
 /** Crashes and pauses share a node's episodes, because a crashed process cannot be paused. */
 function crashesAndPauses(plan: SwarmContext, node: NodeId): TimedFault[] {
   const { on, draw } = plan;
-  const [canCrash, canPause] = [on.has('crash'), on.has('pause')];
+  const canCrash = on.has('crash');
+  const canPause = on.has('pause');
   if (!canCrash && !canPause) return [];
   return toTimedFaults(drawEpisodes(plan, `process ${node}`), ({ n }) => {
     const crashes =

@@ -24,7 +24,8 @@ export function drawSwizzle(
   n: number,
 ): SwizzleStep[] {
   const order = (key: string) => shuffleNodes(nodes, choices, { domain: 'swizzle', key, n });
-  const [clogged, unclogged] = [order('clog'), order('unclog')];
+  const clogged = order('clog');
+  const unclogged = order('unclog');
   const steps = 2 * clogged.length;
   return [
     ...clogged.flatMap((node, i) => bothWays('clog', node, Math.floor((over * i) / steps))),

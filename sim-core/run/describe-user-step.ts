@@ -133,7 +133,8 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
   const isStart = type === 'start' && trace.kind(trace.cause(index)) !== 'deliver';
   const isCrash = (event: number) => trace.kind(event) === 'crash' && trace.lane(event) === lane;
   if (isStart) while (previous >= 0 && !isCrash(previous + 1)) previous--;
-  const [before, after] = [getPart(trace, lane, previous), getPart(trace, lane, index)];
+  const before = getPart(trace, lane, previous);
+  const after = getPart(trace, lane, index);
   if (!after) return [];
   const changes = formatChanges(before?.context ?? {}, omitBookkeeping(trace, lane, after.context));
   const state = formatMachineState(after.value, after.runtime);
@@ -173,7 +174,8 @@ function listChanges(path: string, before: Json | undefined, after: Json): strin
   const text = formatData(after);
   const whole = [`${path} = ${shorten(text)}`];
   if (before === undefined || text.length <= MAX_WHOLE_VALUE_LENGTH) return whole;
-  const [old, now] = [listItems(before), listItems(after)];
+  const old = listItems(before);
+  const now = listItems(after);
   if (getFields(before)[CLASS] !== getFields(after)[CLASS]) return whole;
   if (old.size === 0 || [...old.keys()].some((key) => !now.has(key))) return whole;
   if (!(SET in getFields(after))) {

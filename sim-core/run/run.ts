@@ -256,7 +256,8 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   if (options.recorder) watchers.push(options.recorder);
   if (open) watchers.push(open.recorder);
   const world = createWorldSpec(cluster, spec, options, watchers);
-  const [outcome, { bounds }] = [runWorld(open ? { ...world, ...open.end } : world), world];
+  const outcome = runWorld(open ? { ...world, ...open.end } : world);
+  const { bounds } = world;
   const exceeded = getExceededBound(outcome);
   const ended = getEndReason(outcome, cluster);
   const cut = exceeded !== null || ended === 'steps' || spec.open === true;

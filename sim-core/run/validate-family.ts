@@ -106,7 +106,8 @@ function validateChoices(parameter: Parameter): readonly string[] {
   if (parameter.unit === 'text') return [];
   const { name, unit, least, most, choices } = parameter;
   if (!choices) return unit === 'choice' ? [`“${name}” has no choices`] : [];
-  const [named, numbers] = [new Set(choices).size, most - least + 1];
+  const named = new Set(choices).size;
+  const numbers = most - least + 1;
   return [
     ...(unit === 'choice' ? [] : [`“${name}” has choices, but its unit is not “choice”`]),
     ...(named === numbers && choices.length === numbers

@@ -10,7 +10,10 @@ import { MAX_BUNDLE_BYTES } from './protocol-source.ts';
 const SOURCE = 'export default "Żółw 🐢";\n';
 const toLink = (step: object) => ({
   spec: {
-    ...{ scenario: PROTOCOL_ID, code: packCode(SOURCE), variant: 'main', seed: 3 },
+    scenario: PROTOCOL_ID,
+    code: packCode(SOURCE),
+    variant: 'main',
+    seed: 3,
     parameters: { nodes: 2 },
     interventions: [{ do: 'steps', steps: [{ take: 'start a', ...step }] }],
   },

@@ -21,7 +21,9 @@ export function hasSameWords(before: string, after: string): boolean {
 
 /** True if `rival` has more of `text` than `other` has, or as much and a better claim to it. */
 export function isNearer(text: string, rival: string, other: string): boolean {
-  const [words, rivals, others] = [listWords(text), listWords(rival), listWords(other)];
+  const words = listWords(text);
+  const rivals = listWords(rival);
+  const others = listWords(other);
   const shared = measureOverlap(words, rivals);
   const lead = shared - measureOverlap(words, others);
   if (shared === 0 || lead !== 0) return lead > 0;
@@ -39,7 +41,8 @@ export function listPhrases(text: string): string[] {
     .map((run) => run.join(' ').replace(/[.,;:]$/, ''))
     .flatMap((phrase) => [phrase, `the ${phrase}`])
     .flatMap((phrase) => {
-      const [first, rest] = [phrase.charAt(0), phrase.slice(1)];
+      const first = phrase.charAt(0);
+      const rest = phrase.slice(1);
       return [first.toLowerCase() + rest, first.toUpperCase() + rest];
     })
     .flatMap((phrase) => [phrase, `${phrase}.`]);

@@ -26,7 +26,9 @@ export function createTransactions(seed: number, style: TransactionStyle): Trans
   const rng = keyedRng(seed);
   let draws = 0;
   const pick = (count: number): number => rng.u32('test', 'transactions', draws++) % count;
-  const [keys, disorder, overlap] = [2 + pick(2), pick(6), 1 + pick(8)];
+  const keys = 2 + pick(2);
+  const disorder = pick(6);
+  const overlap = 1 + pick(8);
   const committed: Rows[] = [new Map()];
   const dirty: Rows[] = [new Map()];
   let written = 0;
@@ -56,7 +58,8 @@ export function createTransactions(seed: number, style: TransactionStyle): Trans
     return { outcome, steps: known, begun, ended };
   });
   // For a cycle without antidependencies, the first transaction reads what the last one wrote.
-  const [first, last] = [made[0]!, made.at(-1)!];
+  const first = made[0]!;
+  const last = made.at(-1)!;
   if (disorder === 4) {
     const index = first.steps.findIndex(({ is }) => is === 'read');
     const key = first.steps[index]?.key ?? '';
@@ -80,7 +83,8 @@ export function createCrossedReads(seed: number, size: number, lag = 2): Transac
   const made = Array.from({ length: size }, (_, turn) => {
     const rows = states[Math.max(0, turn - pick(lag + 1))]!;
     const steps = keys.flatMap((key): Step | [] => {
-      const [choice, value] = [pick(keys.length), rows.get(key)];
+      const choice = pick(keys.length);
+      const value = rows.get(key);
       if (choice === 0) return { is: 'write', key, value: turn };
       return choice === 1 && value !== undefined ? { is: 'read', key, value } : [];
     });

@@ -12,7 +12,8 @@ const TIED = '[{ t: 0, v: 1 }, { t: 0, v: 2 }]';
 const DEEP = 'const f = (n) => (n === 0 ? 0 : 1 + f(n - 1));';
 const MAPPED = 'const f = (n) => (n ? [n - 1].map((m) => f(m))[0] : 0);';
 const COPIES = `JSON.parse('["a", "b", "a"]')`;
-const [S1, S2] = ['new Set([3, 2, 1])', 'new Set([1, 4, 3])'];
+const S1 = 'new Set([3, 2, 1])';
+const S2 = 'new Set([1, 4, 3])';
 
 /** The host runs these itself. */
 export const NATIVE_CASES: readonly EngineCase[] = [

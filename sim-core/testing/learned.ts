@@ -103,7 +103,8 @@ function keep<T extends object>(stored: Map<string, T>, input: T): void {
 }
 
 function createWalker({ chart, name, machine, starts, inputs }: RecordedInputs): LearnedWalker {
-  const [first, given] = [[...starts.values()], [...inputs.values()]];
+  const first = [...starts.values()];
+  const given = [...inputs.values()];
   const ofType = new Map<string, Input[]>();
   for (const input of given) ofType.set(input.type, [...(ofType.get(input.type) ?? []), input]);
   return {

@@ -71,7 +71,8 @@ export class MemoryChecker {
     for (const [index, event] of observed.slice(0, MAX_EVENTS).entries()) {
       monitor.see(normalizeEvent(event, index));
       const outcome = (cut: boolean) => monitor.verdict({ events: index + 1, cut }).outcome;
-      const [soFar, atTheEnd] = [outcome(true), outcome(false)];
+      const soFar = outcome(true);
+      const atTheEnd = outcome(false);
       const where = `event ${event.index} (${event.kind} ${event.type})`;
       wasViolated ||= soFar === 'violated' && !this.memory.isAboutTheEnd;
       if (wasViolated && (soFar !== 'violated' || atTheEnd !== 'violated')) {

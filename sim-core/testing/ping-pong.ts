@@ -36,10 +36,8 @@ export function pingPong(
   };
   const serve = send(() => ({ to: 'B/racket', type: 'ball', payload: { spin } }));
   const returns = { context: { hits: 0 }, on: { ball: hit } };
-  const [a, b] = [
-    player.createMachine({ ...returns, entry: serve }),
-    player.createMachine(returns),
-  ];
+  const a = player.createMachine({ ...returns, entry: serve });
+  const b = player.createMachine(returns);
   const nodes = Object.entries({ A: a, B: b }).map(([name, machine]) =>
     defineNode(name, 'players', [definePart({ name: 'racket', machine, timers: {}, durable: [] })]),
   );

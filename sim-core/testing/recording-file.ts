@@ -28,7 +28,9 @@ export function largeRecording(rounds = 116_000): string {
 
 /** One AppendEntries round trip between the leader and a follower. */
 function round(number: number): Json[] {
-  const [at, leader, follower] = [800 * number, 'S1', `S${2 + (number % 4)}`];
+  const at = 800 * number;
+  const leader = 'S1';
+  const follower = `S${2 + (number % 4)}`;
   const entry = { index: number, term: 3, command: { key: `x${number % 100}`, value: number } };
   const message = { kind: 'send', type: 'AppendEntries', data: { term: 3, entries: [entry] } };
   return [

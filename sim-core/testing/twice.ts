@@ -32,7 +32,8 @@ export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {
 
 /** Runs a tiny world twice, and compares every event, draw and state. */
 export function runTinyTwice(tiny: TinyWorld): ObservedRun {
-  const [once, again] = [runTiny(tiny), runTiny(tiny)];
+  const once = runTiny(tiny);
+  const again = runTiny(tiny);
   expect(again.fingerprint).toBe(once.fingerprint);
   // Compare as text, because a field-by-field comparison of thousands of events is slow.
   expect(JSON.stringify(again.events)).toBe(JSON.stringify(once.events));

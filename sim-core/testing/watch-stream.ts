@@ -122,7 +122,8 @@ function buildCorrectWatch(
   const due = history.filter(
     (change) => matches(filter, change) && after < change.version && change.version <= until,
   );
-  let [response, count] = [0, 0];
+  let response = 0;
+  let count = 0;
   const received = due.flatMap((change, index): Fact[] => {
     const { key, version, value } = change;
     const more = tells ? before(history, change) : {};

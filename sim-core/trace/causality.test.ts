@@ -31,7 +31,8 @@ describe('the light cone of an event', () => {
     await fc.assert(
       fc.property(anyGossip(2), fc.nat(), fc.nat(), (tiny, first, second) => {
         const { trace } = runTinyTwice(tiny);
-        const [a, b] = [first % trace.length, second % trace.length];
+        const a = first % trace.length;
+        const b = second % trace.length;
         if (isInTransit(trace.kind(a)) || isInTransit(trace.kind(b))) return;
         const seenFromA = relation(trace, lightCone(trace, a), a, b);
         const seenFromB = relation(trace, lightCone(trace, b), b, a);

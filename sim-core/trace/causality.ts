@@ -46,7 +46,8 @@ export function lightCone(trace: Trace, event: number, held?: HeldInputs): Light
   if (getContent(trace.data) === 'spans') {
     return { past: [], future: [], relatives: findRelatives(trace, findOwningSpan(trace, event)) };
   }
-  const [past, future] = [computePast(trace, event, held), computeFuture(trace, event, held)];
+  const past = computePast(trace, event, held);
+  const future = computeFuture(trace, event, held);
   return { past, future, ...(held && { held }) };
 }
 

@@ -69,7 +69,8 @@ function getCause(run: ComparableRun, event: TraceEvent | null): TraceEvent | nu
  * Returns, for each run, the event index just after the last checkpoint at which the hashes agree.
  */
 function lastCommonMark(a: ComparableRun, b: ComparableRun): [number, number] {
-  const [left, right] = [a.data.marks, b.data.marks];
+  const left = a.data.marks;
+  const right = b.data.marks;
   const low = bisect(
     Math.min(left.length, right.length) / 3,
     (mark) =>

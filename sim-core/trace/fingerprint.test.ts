@@ -24,7 +24,8 @@ describe('the fingerprint', () => {
   });
 
   it('changes with every random draw, even one that has no effect', () => {
-    const [quiet, drawing] = [recordFingerprint(), recordFingerprint()];
+    const quiet = recordFingerprint();
+    const drawing = recordFingerprint();
     drawing.draw?.('loss', 'A>B:ball', 0, 7);
     for (const event of baseline.events) {
       quiet.event(event);
@@ -47,7 +48,8 @@ describe('the fingerprint', () => {
     ['request', { request: 'A#1' }],
     ['reason', { why: 'you' }],
   ])('covers the %s of an event', (_, change) => {
-    const [one, other] = [recordFingerprint(), recordFingerprint()];
+    const one = recordFingerprint();
+    const other = recordFingerprint();
     for (const event of baseline.events) {
       one.event(event);
       other.event(event.index === 20 ? { ...event, ...change } : event);
@@ -70,7 +72,8 @@ describe('the fingerprint', () => {
 
 describe('two runs', () => {
   it('have no difference if they are identical', () => {
-    const [one, other] = [runTiny(pingPong(200)), runTiny(pingPong(200))];
+    const one = runTiny(pingPong(200));
+    const other = runTiny(pingPong(200));
     expect(one.events.length).toBeGreaterThan(4 * CHECKPOINT_INTERVAL);
     expect(firstDifference(one.trace, other.trace)).toBeNull();
     const talking = runTiny(pingPong(200, { talks: true }));
@@ -95,7 +98,8 @@ describe('two runs', () => {
   });
 
   it('diverge where one ends and the other continues', () => {
-    const [short, long] = [runTiny(pingPong(100)), runTiny(pingPong(101))];
+    const short = runTiny(pingPong(100));
+    const long = runTiny(pingPong(101));
     check(short, long);
     const cut = runTiny({ ...pingPong(200), bounds: { events: 512 } });
     check(cut, runTiny(pingPong(200)));
@@ -115,7 +119,8 @@ describe('two runs', () => {
 
 /** Checks `firstDifference` against a linear scan of both event lists. */
 function check(one: ObservedRun, other: ObservedRun): void {
-  const [a, b] = [serializeEvents(one), serializeEvents(other)];
+  const a = serializeEvents(one);
+  const b = serializeEvents(other);
   const index = a.findIndex((text, index) => text !== b[index]);
   const first = index < 0 && b.length > a.length ? a.length : index;
   const found = firstDifference(one.trace, other.trace);

@@ -66,7 +66,10 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
   const states = new StateChanges(nodes, values);
   return {
     event(event) {
-      if (isNarrow && event.at > MAX_NARROW_TIME) [at, isNarrow] = [widen(at), false];
+      if (isNarrow && event.at > MAX_NARROW_TIME) {
+        at = widen(at);
+        isNarrow = false;
+      }
       at.push(event.at);
       kind.push(KIND_NUMBERS[event.kind] ?? 0);
       place.push(places.number(event.node, event.part));

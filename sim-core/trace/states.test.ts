@@ -72,7 +72,8 @@ describe('the state of a node', () => {
       [both, alone, dead, both].map((left) => step('A', left)),
     );
     const parts = [0, 1, 2, 3].map((event) => trace.stateAt(0, event)?.parts.map((p) => p.name));
-    const [store, watcher] = ['store', 'watcher#7'];
+    const store = 'store';
+    const watcher = 'watcher#7';
     expect(parts).toEqual([[store, watcher], [store], [], [store, watcher]]);
     expect(trace.stateAt(0, 3)?.parts[1]?.context).toEqual({ key: 'x' });
   });
@@ -113,7 +114,8 @@ describe('the state of a node', () => {
     let log: readonly EditedData[] = [];
     for (let index = 0; index < 300; index++) {
       log = [...log, { term: 1, command: { key: 'x', value: index } }];
-      const [mine, durable] = [[...log], { currentTerm: 1, log: [...log] }];
+      const mine = [...log];
+      const durable = { currentTerm: 1, log: [...log] };
       const left = { parts: { raft: { context: { currentTerm: 1, log: mine }, durable } } };
       for (const node of servers) events.push(step(node, left));
     }

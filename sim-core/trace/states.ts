@@ -65,7 +65,8 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
 
   function createSlot(name: string, number: number): Slot {
     const { part, what, field } = parseSlotName(name);
-    const [from, until] = [getUint(rows.starts, number), getUint(rows.starts, number + 1)];
+    const from = getUint(rows.starts, number);
+    const until = getUint(rows.starts, number + 1);
     const isGone = states.value[getUint(rows.order, until - 1)] === 0;
     const gone = isGone ? getStep(until - 1) : data.length;
     return { part, what, field, from, until, appears: getStep(from), gone };

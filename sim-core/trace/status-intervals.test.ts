@@ -98,10 +98,8 @@ describe('timers', () => {
 });
 
 describe('partitions', () => {
-  const [one, two] = [
-    { type: 'isolate', node: 'A' },
-    { type: 'isolate', node: 'B' },
-  ];
+  const one = { type: 'isolate', node: 'A' };
+  const two = { type: 'isolate', node: 'B' };
 
   it('heal individually if the event names one, and otherwise all at once', () => {
     const trace = buildTrace(NODES, [

@@ -99,8 +99,10 @@ export class IntervalReader {
   /** True if the interval is an outage of this event's connection, as seen from either end. */
   private isConnection({ kind, from }: StatusInterval, index: number): boolean {
     if (kind !== 'broken') return false;
-    const [lane, peer] = [this.trace.lane(index), this.trace.peerLane(index)];
-    const [one, other] = [this.trace.lane(from), this.trace.peerLane(from)];
+    const lane = this.trace.lane(index);
+    const peer = this.trace.peerLane(index);
+    const one = this.trace.lane(from);
+    const other = this.trace.peerLane(from);
     return (lane === one && peer === other) || (lane === other && peer === one);
   }
 }

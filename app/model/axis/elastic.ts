@@ -136,7 +136,8 @@ function scaleDemand({ width, rank }: Demand, ease: number): number {
 /** Returns the largest number up to `max` that fits, by bisection. */
 function findLargest(max: number, fits: (value: number) => boolean): number {
   if (fits(max)) return max;
-  let [low, high] = [0, max];
+  let low = 0;
+  let high = max;
   for (let i = 0; i < BISECTIONS; i++) {
     const middle = (low + high) / 2;
     if (fits(middle)) low = middle;

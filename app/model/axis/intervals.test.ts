@@ -60,7 +60,8 @@ it('counts each value once, in the bin between its edges', () => {
 });
 
 function buildIndex(pairs: readonly (readonly [number, number])[]) {
-  const [starts, ends] = [pairs.map(([start]) => start), pairs.map(([, end]) => end)];
+  const starts = pairs.map(([start]) => start);
+  const ends = pairs.map(([, end]) => end);
   return indexIntervals(Float64Array.from(starts), Float64Array.from(ends));
 }
 

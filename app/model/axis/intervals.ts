@@ -121,7 +121,8 @@ function scanByLength(
   const { from, until, minLength = 0 } = window;
   const found: number[] = [];
   for (const member of order) {
-    const [start = 0, end = 0] = [starts[member], ends[member]];
+    const start = starts[member] ?? 0;
+    const end = ends[member] ?? 0;
     if (found.length >= limit || end - start < minLength) break;
     if (start <= until && end >= from) found.push(member);
   }

@@ -13,7 +13,10 @@ export interface PiecewiseLine {
 /** Interpolates y at the given x, and extrapolates beyond the ends. */
 export function interpolate(x: Float64Array, y: Float64Array, value: number): number {
   const next = bisectRight(x, value, 1, x.length - 1);
-  const [x0 = 0, y0 = 0, x1 = 0, y1 = 0] = [x[next - 1], y[next - 1], x[next], y[next]];
+  const x0 = x[next - 1] ?? 0;
+  const y0 = y[next - 1] ?? 0;
+  const x1 = x[next] ?? 0;
+  const y1 = y[next] ?? 0;
   return y0 + ((value - x0) * (y1 - y0)) / (x1 - x0);
 }
 

@@ -13,7 +13,8 @@ test('a scale and its inverse give the same numbers as D3', async () => {
     fc.property(points, coordinate, (pairs, value) => {
       const domain = pairs.map(([x]) => x).toSorted((a, b) => a - b);
       const range = pairs.map(([, y]) => y).toSorted((a, b) => a - b);
-      const [scale, reference] = [createLinearScale(domain, range), scaleLinear(domain, range)];
+      const scale = createLinearScale(domain, range);
+      const reference = scaleLinear(domain, range);
       expect(scale(value)).toBe(reference(value));
       expect(scale.invert(value)).toBe(reference.invert(value));
     }),

@@ -47,10 +47,12 @@ function computePositions(kinds: Uint8Array, length: number): Uint32Array {
  */
 function computeBreakpoints(times: Times, positions: Uint32Array, ends: number) {
   const { length } = positions;
-  const [x, y] = [new Float64Array(length + 2), new Float64Array(length + 2)];
+  const x = new Float64Array(length + 2);
+  const y = new Float64Array(length + 2);
   let breakpoint = 0;
   for (let event = 0; event < length; event++) {
-    const [at = 0, position = 0] = [times[event], positions[event]];
+    const at = times[event] ?? 0;
+    const position = positions[event] ?? 0;
     if (position > (y[breakpoint] ?? 0) && at > (x[breakpoint] ?? 0)) x[++breakpoint] = at;
     if (at === x[breakpoint]) y[breakpoint] = position;
   }

@@ -66,7 +66,9 @@ function placeEvents(run: TimedRun, all: readonly EventDemand[], hasDurations: b
   let previous = -1;
   for (let event = 0; event <= length; event++) {
     if (!isAnchor[event]) continue;
-    const [from, until, start] = [getTime(previous), getTime(event), positions[previous] ?? 0];
+    const from = getTime(previous);
+    const until = getTime(event);
+    const start = positions[previous] ?? 0;
     const isPause = hasDurations && until - from > PAUSE.fraction * ends;
     if (isPause) pauses.push({ from, until });
     const others = Math.min(GAP.others, 2 * Math.sqrt(event - previous - 1));
@@ -108,7 +110,8 @@ function sweepSoftDemands(length: number, demands: readonly EventDemand[]): Floa
 
 /** Maps each instant to the position of its last event. */
 function toLine({ length, ends, data }: TimedRun, positions: Float64Array): PiecewiseLine {
-  const [x, y] = [new Float64Array(length + 2), new Float64Array(length + 2)];
+  const x = new Float64Array(length + 2);
+  const y = new Float64Array(length + 2);
   let point = 0;
   positions.forEach((position, event) => {
     const at = event < length ? data.at[event]! : ends;

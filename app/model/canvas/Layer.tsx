@@ -39,7 +39,8 @@ function paintOn(
 ): void {
   const brush = canvas.getContext('2d');
   if (!brush) return;
-  const [pixelWidth, pixelHeight] = [Math.round(width * ratio), Math.round(height * ratio)];
+  const pixelWidth = Math.round(width * ratio);
+  const pixelHeight = Math.round(height * ratio);
   // Setting the size clears the canvas, so set it only when it changes.
   if (canvas.width !== pixelWidth) canvas.width = pixelWidth;
   if (canvas.height !== pixelHeight) canvas.height = pixelHeight;

@@ -105,7 +105,8 @@ export function hatch(brush: Brush, box: Box, pen: Pen, spacing: number): void {
   // Align to the plot's grid, not the box's, so that the hatching does not move during a pan.
   const first = Math.floor((left - height) / spacing) * spacing;
   for (let x = first; x < right; x += spacing) {
-    const [from, until] = [Math.max(0, left - x), Math.min(height, right - x)];
+    const from = Math.max(0, left - x);
+    const until = Math.min(height, right - x);
     if (from >= until) continue;
     brush.moveTo(x + from, bottom - from);
     brush.lineTo(x + until, bottom - until);

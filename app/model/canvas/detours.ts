@@ -11,7 +11,8 @@ export function avoidEnds(path: Polyline, ends: readonly Point[]): Polyline {
   const [a, b, bend] = path;
   if (!a || !b || bend) return path;
   const length = distance(a, b);
-  const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+  const dx = (b.x - a.x) / length;
+  const dy = (b.y - a.y) / length;
   for (const { x, y } of ends) {
     const along = (x - a.x) * dx + (y - a.y) * dy;
     const aside = (x - a.x) * dy - (y - a.y) * dx;

@@ -73,7 +73,8 @@ export function towards(a: Point, b: Point, length: number): Point {
 export function distanceTo(path: Polyline, point: Point): number {
   let minDistance = Infinity;
   for (let i = 1; i < path.length; i++) {
-    const [a, b] = [path[i - 1], path[i]];
+    const a = path[i - 1];
+    const b = path[i];
     if (a && b) minDistance = Math.min(minDistance, distance(point, nearest(a, b, point)));
   }
   return minDistance;
@@ -94,7 +95,8 @@ function nearest(a: Point, b: Point, point: Point): Point {
 export function clipX(path: Polyline, left: number, right: number): Polyline {
   const clipped: Point[] = [];
   for (let i = 1; i < path.length; i++) {
-    const [a, b] = [path[i - 1], path[i]];
+    const a = path[i - 1];
+    const b = path[i];
     if (!a || !b || b.x < left || a.x > right) continue;
     if (clipped.length === 0) clipped.push(a.x < left ? atX(a, b, left) : a);
     clipped.push(b.x > right ? atX(a, b, right) : b);
@@ -105,7 +107,8 @@ export function clipX(path: Polyline, left: number, right: number): Polyline {
 /** Returns the path's point at this x, or null if there is none. */
 export function pointAtX(path: Polyline, x: number): Point | null {
   for (let i = 1; i < path.length; i++) {
-    const [a, b] = [path[i - 1], path[i]];
+    const a = path[i - 1];
+    const b = path[i];
     if (a && b && a.x <= x && x <= b.x) return a.x === b.x ? b : atX(a, b, x);
   }
   return null;
@@ -136,7 +139,8 @@ export function crossesBox(path: Polyline, { left, right, top, bottom }: Box): b
 export function longestSegment(path: Polyline): readonly [Point, Point] | null {
   let best: readonly [Point, Point] | null = null;
   for (let i = 1; i < path.length; i++) {
-    const [a, b] = [path[i - 1], path[i]];
+    const a = path[i - 1];
+    const b = path[i];
     if (a && b && (!best || distance(a, b) > distance(...best))) best = [a, b];
   }
   return best;

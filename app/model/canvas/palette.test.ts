@@ -41,7 +41,8 @@ describe.each(THEMES)('term colours of the %s theme', (_name, text) => {
   });
 
   it.each([0, 1, 2, 3, 4, 5])('keep text readable on the boxes of term %i', (term) => {
-    const [edge, tint] = [`term-${term}`, `term-${term}-soft`];
+    const edge = `term-${term}`;
+    const tint = `term-${term}-soft`;
     for (const pair of [
       ['ink', tint],
       [edge, tint],

@@ -88,7 +88,8 @@ export function demandForLaneText(
   const bars = operations.longest(story, MAX_INTERVALS).map((number): Demand => {
     const labels = getBarLabels(traceIndex, spans.operations[number]!);
     const width = Math.min(190, textWidth(labels[1] ?? labels[0] ?? '', 'value') + 14);
-    const [from, until] = [operations.starts[number]!, operations.ends[number]!];
+    const from = operations.starts[number]!;
+    const until = operations.ends[number]!;
     return { from, until, width, rank: 'text' };
   });
   const { stays, intervals } = getLaneValues(traceIndex, options);
@@ -109,12 +110,14 @@ export function demandForDrawings(trace: Trace, story: TimeView): Demand[] {
   const numbers = intervals.longest(story, MAX_DRAWINGS).sort((a, b) => a - b);
   return numbers.flatMap((number): Demand[] => {
     const { drawn, lane } = items[number]!;
-    const [from, until] = [intervals.starts[number]!, intervals.ends[number]!];
+    const from = intervals.starts[number]!;
+    const until = intervals.ends[number]!;
     if (drawn.shape === 'span start') {
       return [{ from, until, width: textWidth(drawn.name, 'words') + 10, rank: 'text' }];
     }
     if (!('text' in drawn)) return [];
-    const [key, isValue] = [`${lane} ${drawn.shape}`, drawn.shape === 'value'];
+    const key = `${lane} ${drawn.shape}`;
+    const isValue = drawn.shape === 'value';
     const last = previous.get(key);
     const own = Math.min(80, textWidth(drawn.text, isValue ? 'value' : 'words') / 2 + 6);
     previous.set(key, { at: from, half: own + (last?.at === from ? last.half : 0) });

@@ -112,7 +112,8 @@ it('counts the folded messages, and Show all folds none', () => {
 });
 
 it('keeps the key messages and fades others on a phone', () => {
-  const [wide, narrow] = [layOut(raft), layOut(raft, { width: 340 })];
+  const wide = layOut(raft);
+  const narrow = layOut(raft, { width: 340 });
   const listKey = ({ arrows }: Scene) =>
     arrows.filter(({ isKey }) => isKey).map(({ sent }) => sent);
   expect(listKey(narrow)).toEqual(listKey(wide));

@@ -39,7 +39,8 @@ export function findImpliedMessages(traceIndex: TraceIndex, event: number): Mess
   const { trace } = traceIndex;
   const { messages, handlings, isRoutine, hasNews } = getFolding(traceIndex, null);
   const isReaction = findKeyMessages(traceIndex, event).length > 0;
-  const [id, lane] = [trace.requestNumber(event), trace.lane(event)];
+  const id = trace.requestNumber(event);
+  const lane = trace.lane(event);
   const isServed = ({ request, span: { sent, until, fate } }: Message): boolean => {
     const hasArrived = fate === 'delivered' && until < event && trace.lane(until) === lane;
     return id > 0 && !request && hasArrived && trace.requestNumber(sent) === id;

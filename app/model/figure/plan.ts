@@ -201,7 +201,8 @@ function outlineStory(
     anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
   }
   anchors.push(...listBroadcastEnds(traceIndex, keyMessages, anchors));
-  const [start, last] = [Math.min(...anchors), Math.max(...anchors)];
+  const start = Math.min(...anchors);
+  const last = Math.max(...anchors);
   const around = { from: trace.at(start), until: trace.at(last) };
   const listed = [...new Set([...listArrowSpans(traceIndex, options, around), ...keyMessages])];
   const earlier = listed.filter(({ sent }) => sent < start);

@@ -15,7 +15,8 @@ export function findBeatsView({ beats, trace }: RunWithBeats, axis: Axis): TimeV
   const beatTimes = beats.filter(({ event }) => event >= 0).map(({ event }) => trace.at(event));
   // With a single beat, the range starts at the beginning of the run.
   const times = beatTimes.length === 1 ? [0, ...beatTimes] : beatTimes;
-  const [first, last] = [Math.min(...times), Math.max(...times)];
+  const first = Math.min(...times);
+  const last = Math.max(...times);
   if (times.length < 2 || trace.length <= MAX_READABLE_EVENTS) return null;
   const scale = getTimeScale(trace, axis);
   const fraction =

@@ -24,11 +24,10 @@ describe('comparing two runs', () => {
   it('is symmetric', async () => {
     await fc.assert(
       fc.property(specs(), specs(), (one, other) => {
-        const [a, b] = [
-          runTrace(one),
-          runTrace({ ...other, scenario: one.scenario, variant: one.variant }),
-        ];
-        const [forward, backward] = [compareRuns(a, b), compareRuns(b, a)];
+        const a = runTrace(one);
+        const b = runTrace({ ...other, scenario: one.scenario, variant: one.variant });
+        const forward = compareRuns(a, b);
+        const backward = compareRuns(b, a);
         expect(backward.differsA).toEqual(forward.differsB);
         expect(backward.differsB).toEqual(forward.differsA);
         expect(backward.first).toEqual(forward.first && [forward.first[1], forward.first[0]]);
@@ -41,7 +40,8 @@ describe('comparing two runs', () => {
   it('marks the first difference and nothing before it', async () => {
     await fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
-        const [a, b] = [runTrace(spec), runTrace({ ...spec, seed })];
+        const a = runTrace(spec);
+        const b = runTrace({ ...spec, seed });
         const { first, differsA, differsB } = compareRuns(a, b);
         if (!first) return;
         expect(firstDifferent(differsA)).toBeGreaterThanOrEqual(first[0]);
@@ -55,7 +55,8 @@ describe('comparing two runs', () => {
   it('pairs events one to one, and only events of the same kind', async () => {
     await fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
-        const [a, b] = [runTrace(spec), runTrace({ ...spec, seed })];
+        const a = runTrace(spec);
+        const b = runTrace({ ...spec, seed });
         const { pairs } = compareRuns(a, b);
         const paired = [...pairs].filter((other) => other >= 0);
         expect(new Set(paired).size).toBe(paired.length);
@@ -86,7 +87,8 @@ describe('comparing two runs', () => {
 
 describe('a delayed message', () => {
   it('is paired with the original, and so are its effects', () => {
-    const [a, b] = [sampleRun().trace, sampleRun({ interventions: [DELAYED] }).trace];
+    const a = sampleRun().trace;
+    const b = sampleRun({ interventions: [DELAYED] }).trace;
     const { differsA, pairs } = compareRuns(a, b);
     const put = findDeliveries(a).find((event) => a.type(event) === 'update')!;
     expect(differsA[put]).toBe(CHANGED);
@@ -99,7 +101,8 @@ describe('a delayed message', () => {
 
 describe('a variant with a different write operation', () => {
   it('diverges where the first program makes a different call', () => {
-    const [a, b] = [sampleRun({ variant: 'both-put' }), sampleRun({ variant: 'both-update' })];
+    const a = sampleRun({ variant: 'both-put' });
+    const b = sampleRun({ variant: 'both-update' });
     const compared = compareRuns(a.trace, b.trace);
     const [one, other] = compared.first!;
     expect([a.trace.kind(one), a.trace.at(one)]).toEqual(['call', b.trace.at(other)]);

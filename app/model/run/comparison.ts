@@ -62,7 +62,8 @@ type Divergence = readonly [a: number, b: number];
  * waits) can be missing from one run.
  */
 function pairBefore(a: Trace, b: Trace, [i, j]: Divergence, pairs: Int32Array): void {
-  let [one, other] = [0, 0];
+  let one = 0;
+  let other = 0;
   while (one < i && other < j) {
     const matches = a.kind(one) === b.kind(other) && a.type(one) === b.type(other);
     if (matches) pairs[one++] = other++;
@@ -189,7 +190,8 @@ function classifyEvents(a: Trace, b: Trace, start: number, pairs: Int32Array): U
 /** Compares two events that are known to have the same location and type. */
 function isSame(a: Trace, b: Trace, index: number, other: number): boolean {
   if (a.at(index) !== b.at(other) || a.data.n[index] !== b.data.n[other]) return false;
-  const [one, counterpart] = [a.event(index), b.event(other)];
+  const one = a.event(index);
+  const counterpart = b.event(other);
   return (
     one.why === counterpart.why &&
     one.text === counterpart.text &&

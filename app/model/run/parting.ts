@@ -79,8 +79,11 @@ function isCall(trace: Trace, event: number): boolean {
 /** True if the other run has such an event on the same lane, whatever caused it there. */
 function occursIn(other: PairedRun, one: PairedRun, event: number): boolean {
   if (isRepeated(one, other, event)) return true;
-  const [here, there] = [one.run.trace, other.run.trace];
-  const [kind, type, lane] = [here.kind(event), here.type(event), here.lane(event)];
+  const here = one.run.trace;
+  const there = other.run.trace;
+  const kind = here.kind(event);
+  const type = here.type(event);
+  const lane = here.lane(event);
   const { text } = here.event(event);
   // A fact describes its event in full. Two messages or timers with one text may be unrelated.
   for (let i = 0; kind === 'fact' && i < there.length; i++) {
@@ -94,6 +97,7 @@ function occursIn(other: PairedRun, one: PairedRun, event: number): boolean {
 function isRepeated({ run, counterparts }: PairedRun, other: PairedRun, event: number): boolean {
   const counterpart = counterparts[event] ?? -1;
   if (counterpart < 0) return false;
-  const [here, there] = [run.trace.event(event), other.run.trace.event(counterpart)];
+  const here = run.trace.event(event);
+  const there = other.run.trace.event(counterpart);
   return here.text === there.text && here.why === there.why;
 }

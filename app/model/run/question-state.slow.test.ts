@@ -12,7 +12,8 @@ describe.each(CATALOGUE)('$id', ({ id, seed, variants }) => {
   it('asks without pointing at the answer, and answers with the whole figure', () => {
     const spec = { scenario: id, variant: variants[0]!.id, seed, parameters: {} };
     const payload = shownSample({ ...spec, interventions: [] }, true);
-    const [whole, question] = [openRun(payload), payload.question!];
+    const whole = openRun(payload);
+    const question = payload.question!;
     const asking: QuestionState = {
       question,
       whole,
@@ -44,7 +45,8 @@ describe.each(CATALOGUE)('$id', ({ id, seed, variants }) => {
 it('keeps the true arrival time of a message that is in flight at the question', () => {
   const spec = { scenario: 'store/counter', variant: 'get-and-update', seed: 7, parameters: {} };
   const payload = shownSample({ ...spec, interventions: [] }, true);
-  const [whole, { stop }] = [openRun(payload), payload.question!];
+  const whole = openRun(payload);
+  const { stop } = payload.question!;
   const { messages } = truncateRun(whole, stop).spans;
   expect(messages).toMatchObject([{ fate: 'underway', due: whole.trace.at(stop) }]);
 });

@@ -40,7 +40,8 @@ it('explains why the race did not occur, unless the run was edited', () => {
   const look = { scenario: 'store/last-seat', variant: 'look-think-update' };
   const crash = { type: 'crash', node: 'A' } as const;
   const killed = { do: 'fault', at: 1, fault: crash } as const;
-  const [safe, raced] = [sampleRun({ ...look, seed: 1 }), sampleRun({ ...look, seed: 2 })];
+  const safe = sampleRun({ ...look, seed: 1 });
+  const raced = sampleRun({ ...look, seed: 2 });
   const changed = sampleRun({ ...look, seed: 2, interventions: [killed] });
   expect([safe, raced, changed].map(hasRaceOccurred)).toEqual([false, true, false]);
   expect(safe.variant.otherwise).toBeTruthy();

@@ -17,8 +17,10 @@ export interface RowPlaces {
   readonly dividers: readonly number[];
 }
 
-/** Room for the panels' titles, and for the axis. */
-const [TOP, BOTTOM] = [30, 30];
+/** Room for the panels' titles. */
+const TOP = 30;
+/** Room for the axis. */
+const BOTTOM = 30;
 /** Each side gets this many rows more, so that a single node has room in the cluster. */
 const SIDE_MARGIN = 0.45;
 

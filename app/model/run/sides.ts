@@ -68,7 +68,8 @@ export function isCut(
   from: number,
   to: number,
 ): boolean {
-  const [sender, receiver] = [nodes[from]?.name ?? '', nodes[to]?.name ?? ''];
+  const sender = nodes[from]?.name ?? '';
+  const receiver = nodes[to]?.name ?? '';
   return (
     from !== to && partitions.some(({ wall }) => separates(asPartition(wall), sender, receiver))
   );

@@ -83,7 +83,8 @@ function narrowFocus(
   ordinary: readonly number[],
   typical: number,
 ): number {
-  const [from, until] = [starts[failure]!, ends[failure]!];
+  const from = starts[failure]!;
+  const until = ends[failure]!;
   const inner = ordinary.filter((span) => from <= starts[span]! && ends[span]! <= until);
   const hasHairlines = inner.length > FEW_SPANS && typical < MIN_SHARE.whole * (until - from);
   if (!hasHairlines && messages.count(from, until) <= MAX_MESSAGES.whole) return failure;
@@ -103,7 +104,8 @@ function findFirstCall(traceIndex: TraceIndex, ordinary: readonly number[]): num
 function growWindow(traceIndex: TraceIndex, focus: number, typical: number): TimeView {
   const { operations, messages } = traceIndex;
   const { starts, ends } = operations;
-  const [from, until] = [starts[focus]!, ends[focus]!];
+  const from = starts[focus]!;
+  const until = ends[focus]!;
   const extents = starts.map((start, span) => Math.max(until, ends[span]!) - Math.min(from, start));
   const nearest = [...starts.keys()].sort((a, b) => extents[a]! - extents[b]!).slice(0, MAX_SPANS);
   const share = isPhone() ? MIN_SHARE.onPhone : MIN_SHARE.part;

@@ -23,7 +23,8 @@ const PADDING = 0.016;
 
 /** Returns a view of a figure's window, or null if that is the whole run. */
 export function fitWindow({ from, until }: TimeView, scale: TimeScale): TimeView | null {
-  const [left, right] = [scale.toAxis(from), scale.toAxis(until)];
+  const left = scale.toAxis(from);
+  const right = scale.toAxis(until);
   const padding = (right - left) * PADDING;
   // Only the Story axis has a margin inside the window, and only where the run leaves time for it.
   const hasMargins = scale.elastic?.isLinear === false;

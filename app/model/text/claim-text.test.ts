@@ -24,7 +24,8 @@ const createVerdict = (change: Partial<DisplayVerdict>): DisplayVerdict => {
   };
   return { ...verdict, tone: 'violated', ...change };
 };
-const [held, unexercised] = [{ outcome: 'holds' }, { outcome: 'holds', premises: 0 }] as const;
+const held = { outcome: 'holds' };
+const unexercised = { outcome: 'holds', premises: 0 };
 
 it.each<[string, Partial<DisplayVerdict>]>([
   ['Observed: some claim', {}],

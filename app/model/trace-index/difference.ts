@@ -96,7 +96,8 @@ function diffRecords(before: Fields, after: Fields): readonly DifferenceBranch[]
 }
 
 function diffLists(before: readonly Json[], after: readonly Json[]): readonly DifferenceBranch[] {
-  const [old, now] = [before.map(canonical), after.map(canonical)];
+  const old = before.map(canonical);
+  const now = after.map(canonical);
   const shorter = Math.min(old.length, now.length);
   let start = 0;
   while (start < shorter && old[start] === now[start]) start++;

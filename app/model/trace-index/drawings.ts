@@ -60,7 +60,8 @@ export function findCrossing(
   { points }: DrawnItem,
   { sent, until, fate }: MessageSpan,
 ): 'forwards' | 'backwards' | null {
-  const [atSender, atReceiver] = [points.get(trace.lane(sent)), points.get(trace.peerLane(sent))];
+  const atSender = points.get(trace.lane(sent));
+  const atReceiver = points.get(trace.peerLane(sent));
   if (atSender === undefined || atReceiver === undefined || fate === 'lost') return null;
   if (until >= 0 && trace.cause(trace.cause(atReceiver)) === until) return null;
   const step = trace.cause(atSender);
@@ -90,7 +91,8 @@ class DrawingReader {
   private readonly untold = new Map<number, DrawnItem>();
 
   see(trace: Trace, event: number): void {
-    const [kind, lane] = [trace.kind(event), trace.lane(event)];
+    const kind = trace.kind(event);
+    const lane = trace.lane(event);
     const lie = this.untold.get(lane);
     if (kind === 'send' && lie) this.lies.set((lie.last = event), lie);
     if (kind === 'send' || kind === 'crash') this.untold.delete(lane);

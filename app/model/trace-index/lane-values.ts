@@ -128,7 +128,8 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
   const lanesWithTerm = new Set(states.filter(({ term }) => term !== null).map(({ lane }) => lane));
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const timed = stays.map((stay): ValueInterval => {
-    const [from, until] = [trace.at(stay.step), end(stay.endStep)];
+    const from = trace.at(stay.step);
+    const until = end(stay.endStep);
     const look = lanesWithTerm.has(stay.lane) ? null : (styles.get(toKey(stay)) ?? 0);
     // A small number without its name would be mistaken for a term, an index or a step.
     const brief = /^\d\d?$/.test(stay.brief) ? stay.text.replace(' = ', '=') : stay.brief;

@@ -45,7 +45,8 @@ const cache = new WeakMap<TraceIndex, Resources>();
 export function getResources(traceIndex: TraceIndex): Resources {
   return memoize(cache, traceIndex, () => {
     const { holdings, queueings } = computeResources(traceIndex.trace);
-    const [holdingIntervals, queueingIntervals] = [indexByTime(holdings), indexByTime(queueings)];
+    const holdingIntervals = indexByTime(holdings);
+    const queueingIntervals = indexByTime(queueings);
     return { holdings, queueings, holdingIntervals, queueingIntervals };
   });
 }

@@ -135,7 +135,8 @@ function pipesTo({ pipes }: SocketState, { address }: Socket): Pipes {
 }
 
 function queueContents(from: SocketState, to: SocketState, inFlight: readonly QueuedMessage[]) {
-  const [sending, reading] = [pipesTo(from, to), pipesTo(to, from)];
+  const sending = pipesTo(from, to);
+  const reading = pipesTo(to, from);
   const waiting = sending.flatMap(({ out }) => out.map(queuedTo('be sent')));
   const arrived = reading.flatMap(({ inbox }) => inbox.map(queuedTo('be read')));
   const messages = [...arrived, ...inFlight, ...waiting];

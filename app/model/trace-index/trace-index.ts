@@ -115,7 +115,8 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
     found.tracks.length === trace.nodes.length ? rows : assignRows(spans.operations, getTrack);
   const countBars = (levels: Uint8Array): Uint8Array =>
     countRows(found.tracks.length, spans.operations.map(getTrack), levels);
-  const [bars, ownBars] = [countBars(rows), countBars(rowsInTrack)];
+  const bars = countBars(rows);
+  const ownBars = countBars(rowsInTrack);
   const messageIndex = indexBy(
     spans.messages,
     ({ sent }) => trace.at(sent),

@@ -58,7 +58,8 @@ function Group({ title, children }: { readonly title: string; readonly children:
 
 /** A live cluster has a variant for each set of bugs. Most of these sets are of no interest. */
 function isWorthComparing(other: string, own: string): boolean {
-  const [bugs, present] = [listVariantBugs(other), listVariantBugs(own)];
+  const bugs = listVariantBugs(other);
+  const present = listVariantBugs(own);
   const lacksOne = bugs.length === present.length - 1 && bugs.every((id) => present.includes(id));
   return bugs.length <= 1 || lacksOne;
 }

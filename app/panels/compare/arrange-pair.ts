@@ -102,7 +102,8 @@ export function sharesAxis({ axis, apart }: Pick<PairView, 'axis' | 'apart'>): b
  */
 function shareHeight(choices: readonly Heights[], space: number): Heights | null {
   const index = choices.findIndex((one) => add(one) <= space);
-  const [fitting, roomier] = [choices[index], choices[index - 1]];
+  const fitting = choices[index];
+  const roomier = choices[index - 1];
   if (!fitting) return null;
   const share = roomier ? (roomier.upper - fitting.upper) / (add(roomier) - add(fitting)) : 0.5;
   const upper = fitting.upper + Math.floor(share * (space - add(fitting)));

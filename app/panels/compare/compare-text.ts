@@ -18,7 +18,8 @@ export function describeEdits({ spec, links, trace }: OpenRun): string {
 
 /** Names a run by what tells it from the other: "both put", "seed 3" or "with 1 change". */
 export function nameRun(pair: RunPair, half: HalfName): string {
-  const [{ variant, spec }, other] = [pair[half], pair[half === 'upper' ? 'lower' : 'upper']];
+  const { variant, spec } = pair[half];
+  const other = pair[half === 'upper' ? 'lower' : 'upper'];
   const { length } = spec.interventions;
   const names = [
     ...(variant.id === other.variant.id ? [] : [variant.title]),

@@ -56,7 +56,8 @@ export function openPairedFrame(
 }
 
 function shareMessages(from: OpenFrame, to: OpenFrame): void {
-  const [source, own] = [getFigure(from.trace)!, getFigure(to.trace)!];
+  const source = getFigure(from.trace)!;
+  const own = getFigure(to.trace)!;
   const traceIndex = getTraceIndex(to.trace, to.spans);
   const both = new Set([...own.near, ...findSharedMessages(to, from.trace, source.near)]);
   // If the other run's messages would crowd this one, they stay faint.

@@ -24,7 +24,9 @@ installRecordingMarks();
 /** Operation n has the id `bn`, the label `w n`, and one of 50 clients and two keys. */
 function listOperations(count: number): object[] {
   return Array.from({ length: count }, (_, n) => {
-    const [node, at, key] = [`p${n % 50}`, 1000 * n, 'ab'[n % 2]];
+    const node = `p${n % 50}`;
+    const at = 1000 * n;
+    const key = 'ab'[n % 2];
     const outcome = n === 100 ? 'fail' : n === 200 ? 'info' : 'ok';
     return [
       { at, kind: 'begin', node, type: 'write', key, id: `b${n}`, label: `w ${n}` },

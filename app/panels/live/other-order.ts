@@ -34,7 +34,8 @@ export async function showOtherOrder(race?: Race): Promise<void> {
 }
 
 async function searchSeeds(chosen: Race | undefined): Promise<Result<Search>> {
-  const [now, { view }] = [getLiveSnapshot(), live.getState()];
+  const now = getLiveSnapshot();
+  const { view } = live.getState();
   if (!now || !view) return CLOSED;
   const before = view.narration.history;
   const race = chosen ?? before.findLast((caption) => caption.race)?.race;

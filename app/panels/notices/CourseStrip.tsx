@@ -67,7 +67,8 @@ function findShownStop(state: SessionState, { stops }: Course): CourseStop | und
   const { place, query, embed } = state;
   if (place === 'assignments') {
     const fields = new URLSearchParams(query);
-    const [name, code] = [fields.get('open'), fields.get('code')];
+    const name = fields.get('open');
+    const code = fields.get('code');
     const stop = stops.find((one) => one.kind === 'assignment' && one.name === name);
     // A link with other code must not pose as the course's step.
     return code === null || stop?.href.includes(`code=${code}&`) ? stop : undefined;

@@ -62,7 +62,8 @@ export function OldLiveRules() {
 function useComparison(spec: RunSpec): CorrectionReport | null {
   const [found, setFound] = useState<{ spec: RunSpec; report: CorrectionReport | null }>();
   useEffect(() => {
-    const [old, today] = [requestRun(spec), requestRun(upgradeSpec(spec))];
+    const old = requestRun(spec);
+    const today = requestRun(upgradeSpec(spec));
     Promise.all([old.answer, today.answer]).then(([before, now]) => {
       closeIdleSandboxes(spec.code);
       const view = current.getState().forStudents ? { stage: LAB_STAGE } : {};

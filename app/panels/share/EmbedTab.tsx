@@ -127,7 +127,8 @@ export function buildSnippet(
   title: string,
   dimensions: Dimensions | null,
 ): string {
-  const [src, name] = [escapeAttribute(address), escapeAttribute(title)];
+  const src = escapeAttribute(address);
+  const name = escapeAttribute(title);
   const attributes = dimensions
     ? `width="${dimensions.width}" height="${dimensions.height}" style="border:0;max-width:100%"`
     : `style="border:0;width:100%;height:100%;min-height:320px"`;

@@ -75,7 +75,8 @@ interface CountingProps extends OutcomeTableProps {
 
 function Counting({ run, table, cells }: CountingProps) {
   const { isRunning, trouble } = useStore(counts);
-  const [done, of] = [cells.reduce((sum, { runs }) => sum + runs, 0), cells.length * SEEDS];
+  const done = cells.reduce((sum, { runs }) => sum + runs, 0);
+  const of = cells.length * SEEDS;
   return (
     <div className={styles['counting']}>
       <Button onClick={() => (isRunning ? stopCounting() : countAll(run, table))}>

@@ -50,7 +50,8 @@ export function scrollToStart(within: Element): void {
  * change where Tab moves the focus next.
  */
 function scrollToStep(panel: Element, step: Element): void {
-  const [room, { top, bottom }] = [panel.getBoundingClientRect(), step.getBoundingClientRect()];
+  const room = panel.getBoundingClientRect();
+  const { top, bottom } = step.getBoundingClientRect();
   const above = room.top + MARGIN - top;
   if (above > 0) panel.scrollTop -= above;
   else panel.scrollTop += Math.max(0, bottom + MARGIN - room.bottom);
@@ -59,7 +60,8 @@ function scrollToStep(panel: Element, step: Element): void {
 const MARGIN = 56;
 
 function isVisible(panel: Element, step: Element): boolean {
-  const [room, { top, bottom }] = [panel.getBoundingClientRect(), step.getBoundingClientRect()];
+  const room = panel.getBoundingClientRect();
+  const { top, bottom } = step.getBoundingClientRect();
   return bottom > room.top && top < room.bottom;
 }
 

@@ -62,7 +62,8 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
         }}
         text={(row) => {
           const event = trace.event(found[row] ?? 0);
-          const [time, sentence] = [formatTraceTime(trace, event.at), describeRow(run, event)];
+          const time = formatTraceTime(trace, event.at);
+          const sentence = describeRow(run, event);
           return phone ? [time, sentence] : [time, getActor(event), sentence, String(event.index)];
         }}
         onEnter={(row) => player.setState(goTo(found[row] ?? 0, run.trace))}

@@ -27,13 +27,11 @@ import { formatRecordedCall, formatRecordedResult } from '../../model/text/recor
 import { formatStep, formatTraceTime, getKnownDuration } from '../../model/text/trace-time.ts';
 import { shorten } from '../../model/text/shorten.ts';
 
-const [START, DURATION, CLIENT, CALL, OUTCOME] = [
-  'Start',
-  'Duration',
-  'Client',
-  'Call',
-  'Outcome',
-] as const;
+const START = 'Start';
+const DURATION = 'Duration';
+const CLIENT = 'Client';
+const CALL = 'Call';
+const OUTCOME = 'Outcome';
 const SORTED_BY = [START, DURATION, CLIENT, CALL, OUTCOME] as const;
 
 const WIDE = {
@@ -95,7 +93,8 @@ export function OperationsTable({ run: { trace, spans } }: { readonly run: OpenR
         const operation = operations[row];
         const [, , ...words] = getRowText(row);
         if (!operation) return [];
-        const [at, duration] = [trace.at(operation.begun), getKnownDuration(trace, operation)];
+        const at = trace.at(operation.begun);
+        const duration = getKnownDuration(trace, operation);
         const from = <Timestamp key="from" at={at} step={formatStep(trace, at)} />;
         const took = duration === null ? '' : <Timestamp key="took" at={duration} />;
         return select([from, took, ...words]);

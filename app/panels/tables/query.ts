@@ -98,11 +98,9 @@ function parseTerm({ text }: Token, isLogical: boolean): Term | string {
   const field = name.toLowerCase();
   const comparison = is === ':' ? '=' : (is as Comparator);
   const given = { is: comparison, value: unquote(value), not: minus !== '' };
-  const [named, counted, side] = [
-    oneOf(NAME_FIELDS, field),
-    oneOf(NUMBER_FIELDS, field),
-    oneOf(SIDES, field),
-  ];
+  const named = oneOf(NAME_FIELDS, field);
+  const counted = oneOf(NUMBER_FIELDS, field);
+  const side = oneOf(SIDES, field);
   if (named) return parseNameTerm(named, given);
   if (counted) return parseNumberTerm(counted, given, isLogical);
   return side ? parseSideTerm(side, given) : describeUnknownField(name);

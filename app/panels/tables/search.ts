@@ -46,7 +46,8 @@ export function startSearch(trace: Trace, { find, all, selected }: SearchRequest
     (kinds[trace.data.kind[event] ?? 0] ?? true) && !isLogEdge(trace, event);
   const tests = compileTerms(trace, find.terms, selected);
   const found: number[] = [];
-  let [among, next] = [0, 0];
+  let among = 0;
+  let next = 0;
   return {
     found,
     get among() {

@@ -73,7 +73,8 @@ function useGestures(props: LiveSurfaceProps, setLine: (line: Line | null) => vo
     setLine(null);
   };
   const getLine = (pointer: PointerEvent<HTMLElement>): Line | null => {
-    const [from, to] = [press.current?.from, locate(pointer)];
+    const from = press.current?.from;
+    const to = locate(pointer);
     return from && distance(from, to) >= MIN_LINE ? [from, to] : null;
   };
   const openPressed = (click: MouseEvent<HTMLElement>): void => {
@@ -104,7 +105,8 @@ function useGestures(props: LiveSurfaceProps, setLine: (line: Line | null) => vo
       setLine(line);
     },
     onPointerUp: (pointer: PointerEvent<HTMLElement>) => {
-      const [pressed, line] = [press.current, getLine(pointer)];
+      const pressed = press.current;
+      const line = getLine(pointer);
       if (line && pressed?.isDrag) handlers.partition(listSides(props, line), getPoint(pointer));
       if (pressed?.isDrag || pressed?.event === null) end();
       else setTimeout(() => press.current === pressed && end(), CLICK_DELAY);

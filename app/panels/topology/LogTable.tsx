@@ -189,7 +189,8 @@ function useScrollTo(column: number, firstColumn = 1) {
     const table = box?.querySelector('table');
     const heads = [...(table?.querySelectorAll<HTMLElement>('thead th + th') ?? [])];
     const place = column - firstColumn;
-    const [first, focus] = [heads[0], heads[place]];
+    const first = heads[0];
+    const focus = heads[place];
     if (!box || !table || !first || !focus) return;
     const startOf = (head: HTMLElement) => head.offsetLeft - first.offsetLeft;
     const last = heads[place + 1] ?? focus;

@@ -105,7 +105,8 @@ interface NodeProps {
 const Node = memo(function Node(props: NodeProps) {
   const { lane, layout, sentence, group, condition, isSelected } = props;
   const { x, y, radius, stretch } = layout.at[lane]!;
-  const [width, height] = [2 * (radius + stretch) + 4, 2 * radius + 4];
+  const width = 2 * (radius + stretch) + 4;
+  const height = 2 * radius + 4;
   const isRight = x > layout.room.width / 2;
   const maxWidth = Math.min(TOOLTIP_WIDTH, (isRight ? x : layout.room.width - x) + width / 2 - 4);
   return (

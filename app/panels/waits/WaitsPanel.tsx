@@ -168,6 +168,7 @@ function findLastEvent({ id }: WaitVertex, arrows: readonly Arrow[]): number {
 /** Uses percentages, because the diagram scales to the available space. */
 function placeAt(spot: Spot | undefined, box: Box): CSSProperties {
   const { x, y } = spot ?? { x: 0, y: 0 };
-  const [width, height] = [`${(100 * box.width) / WIDTH}cqw`, `${(100 * box.height) / WIDTH}cqw`];
+  const width = `${(100 * box.width) / WIDTH}cqw`;
+  const height = `${(100 * box.height) / WIDTH}cqw`;
   return { left: `${(100 * x) / WIDTH}%`, top: `${(100 * y) / HEIGHT}%`, width, height };
 }

@@ -51,9 +51,11 @@ export function arrowPath(
   spots: ReadonlyMap<string, Spot>,
   hasOpposite: boolean,
 ) {
-  const [a, b] = [spots.get(from), spots.get(to)];
+  const a = spots.get(from);
+  const b = spots.get(to);
   if (!a || !b) return '';
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
   const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));
   const bend = hasOpposite ? 22 : 0;
   const middle = {
@@ -61,6 +63,7 @@ export function arrowPath(
     y: (a.y + b.y) / 2 + (dx / length) * bend,
   };
   const box = getBoxSize(spots.size);
-  const [start, end] = [findEdge(a, middle, box, 1), findEdge(b, middle, box, 5)];
+  const start = findEdge(a, middle, box, 1);
+  const end = findEdge(b, middle, box, 5);
   return `M${formatPoint(start)} Q${formatPoint(middle)} ${formatPoint(end)}`;
 }

@@ -182,7 +182,8 @@ function describeResult(yes: number, of: number, guess: number | null): string {
 
 /** Shows the guess and the measured rate on one scale. */
 function GuessScale({ guess, share }: { readonly guess: number; readonly share: number }) {
-  const [from, until] = [Math.min(guess, share), Math.max(guess, share)];
+  const from = Math.min(guess, share);
+  const until = Math.max(guess, share);
   return (
     <p className={styles['compared']} aria-hidden="true">
       <i style={{ left: `${from}%`, width: `${until - from}%` }} />

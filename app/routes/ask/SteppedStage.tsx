@@ -68,7 +68,8 @@ function SteppedFigure({ run, asking, mode }: StageProps) {
   const onStep = (next: number | null): void => showStageStep(asking, next);
   const after = findOnwardMove(asking, mode) ?? undefined;
   const onBefore = findBackMove(asking, mode);
-  const [stored, narrow] = [findStoredData(run.trace), useMedia(NARROW)];
+  const stored = findStoredData(run.trace);
+  const narrow = useMedia(NARROW);
   const ring = stored?.shape === 'ring' && !narrow && (
     <div className={styles['ring']}>
       <Section name="The ring" about={run}>

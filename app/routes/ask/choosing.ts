@@ -72,7 +72,8 @@ export function skipQuestion(asking: QuestionState): void {
 /** Returns the stored answer that counts for the question, or null. */
 export function findFirstChoice({ whole, question }: QuestionState): ChoiceState | null {
   const { answers } = notebook.getState();
-  const [run, stop] = [toLessonRun(whole.spec), findAskingStop(whole.spec)];
+  const run = toLessonRun(whole.spec);
+  const stop = findAskingStop(whole.spec);
   const stored = run && (stop ? findStopAnswer(stop, answers) : findPrediction(answers, run));
   if (!stored) return null;
   const choices = question.choices.map(({ text }) => text);
@@ -100,7 +101,8 @@ function toLessonRun(spec: RunSpec): LessonRun | null {
 }
 
 export function findFlag(spec: RunSpec): Flagged {
-  const [{ open }, stop] = [course.getState(), findAskingStop(spec)];
+  const { open } = course.getState();
+  const stop = findAskingStop(spec);
   return open && stop ? flagIfShown(getRunTopic(spec), { course: open.id, stop: stop.href }) : {};
 }
 

@@ -101,7 +101,8 @@ function layOutCells(runs: readonly Run[], { width, height }: Size): DotLayout {
 /** Stacks dots along an axis. Runs without a measure get a separate column on the left. */
 function layOutAxis(runs: readonly Run[], unit: string, { width, height }: Size): DotLayout {
   const values = runs.flatMap(({ measure }) => measure ?? []);
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   const hasUnmeasured = runs.length > values.length;
   const baseline = height - LABEL_HEIGHT;
   const computeColumns = (size: number) => {

@@ -15,7 +15,8 @@ const openTab = () => new CodeDraft('code');
 const listEarlier = () => openTab().stored.getState().earlier;
 
 test('a tab that has missed an edit keeps the other tab’s code as an earlier version', () => {
-  const [first, second] = [openTab(), openTab()];
+  const first = openTab();
+  const second = openTab();
   first.edit('first');
   second.edit('second');
   expect(openTab().getState()).toBe('second');

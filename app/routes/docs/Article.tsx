@@ -24,7 +24,8 @@ export function Article({ route }: { readonly route: ManualRoute }) {
   }, [page, example]);
   if (!page) return <Fetching />;
   const index = PAGES.findIndex((one) => one.path === path);
-  const [previous, next] = [PAGES[index - 1], PAGES[index + 1]];
+  const previous = PAGES[index - 1];
+  const next = PAGES[index + 1];
   return (
     <article>
       <h1 tabIndex={-1}>{page.title}</h1>

@@ -40,7 +40,8 @@ interface MessageProps {
 }
 
 function Message({ to, progress, isReply }: MessageProps) {
-  const [x, y] = [LEADER.x + (to.x - LEADER.x) * progress, LEADER.y + (to.y - LEADER.y) * progress];
+  const x = LEADER.x + (to.x - LEADER.x) * progress;
+  const y = LEADER.y + (to.y - LEADER.y) * progress;
   return (
     <>
       <path className={styles['link']} d={`M${LEADER.x} ${LEADER.y} L${to.x} ${to.y}`} />

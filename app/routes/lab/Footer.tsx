@@ -77,7 +77,8 @@ interface TablesToggleProps {
 
 /** The button names the run's own table, if it has one and the name fits: "KVS and Tables". */
 function TablesToggle({ run: { trace }, open, isBrief }: TablesToggleProps) {
-  const [phone, roomy] = [useMedia(PHONE), useMedia(ROOMY)];
+  const phone = useMedia(PHONE);
+  const roomy = useMedia(ROOMY);
   const tab = getActiveTab({ tab: null, find: '' }, trace);
   return (
     <Button

@@ -154,7 +154,8 @@ function ChallengeBanner({ run }: { readonly run: OpenRecording }) {
 
 /** Names a broken assumption while the story, which explains it, is out of sight. */
 function DiagnosisBanner({ run }: { readonly run: OpenRecording }) {
-  const [narrow, isStoryOpen] = [useMedia(NARROW), useIsPanelOpen('story')];
+  const narrow = useMedia(NARROW);
+  const isStoryOpen = useIsPanelOpen('story');
   if (!hasSpec(run) || !run.diagnoses || (isStoryOpen && !narrow)) return null;
   return <Diagnoses run={run} isBrief />;
 }

@@ -12,7 +12,8 @@ import { current } from '../../session/current.ts';
 import { useIsPanelOpen } from './keys/panels.ts';
 
 export function LessonButtons({ run }: { readonly run: OpenRecording }) {
-  const [cramped, phone] = [useMedia(CRAMPED), useMedia(PHONE)];
+  const cramped = useMedia(CRAMPED);
+  const phone = useMedia(PHONE);
   const isEditorOpen = useIsPanelOpen('editor');
   const forStudents = useStore(current, (state) => state.forStudents);
   const isChallenge = useStore(current, ({ challenge }) => challenge !== null);

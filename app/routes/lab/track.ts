@@ -18,11 +18,15 @@ export function dragRange(
 ): TimeView | null {
   const track = createFullScale(scale, 0, 100);
   const view = before ?? fit(scale);
-  let [left, right] = [toPercent(view.from, scale), toPercent(view.until, scale)];
+  let left = toPercent(view.from, scale);
+  let right = toPercent(view.until, scale);
   const least = Math.min(right - left, Math.max(MIN_WIDTH, track(scale.minSpan) - track(0)));
   if (grip === 'from') left = Math.max(0, Math.min(left + by, right - least));
   else if (grip === 'until') right = Math.min(100, Math.max(right + by, left + least));
-  else [left, right] = [left + by, right + by];
+  else {
+    left = left + by;
+    right = right + by;
+  }
   const toTime = (percent: number): number => scale.at(track.invert(percent));
   const next = clamp({ from: toTime(left), until: toTime(right) }, scale);
   return isWhole(next, scale) ? null : next;

@@ -30,7 +30,8 @@ export function openInLab(view: LinkView = {}): Promise<void> {
 /** A lesson that was only watched to its end needs no end, which could cut another seed short. */
 function findOrdinarySpec({ spec, setup, view }: LiveState): RunSpec | null {
   if (!spec || spec.open || spec.interventions.length > 0) return null;
-  const [{ ends = 0 }, scriptEnds = Infinity] = [spec, setup?.scriptEnds];
+  const { ends = 0 } = spec;
+  const scriptEnds = setup?.scriptEnds ?? Infinity;
   const isSame = ends === scriptEnds || (ends > scriptEnds && view?.nextAt === null);
   return isSame ? withoutEdits(spec) : null;
 }

@@ -19,7 +19,8 @@ import { listLiveRows } from '../../model/run/row-places.ts';
 
 /** Gives each line, waits for a minute at normal speed, and opens the last view as a link does. */
 function openAfter(system: LiveSystem, ...lines: string[]) {
-  const [server, scenarios] = [createLiveServer(), [toScenario(system)]];
+  const server = createLiveServer();
+  const scenarios = [toScenario(system)];
   const ask = (more) =>
     unwrap(server(scenarios, { spec, span: 16 * system.pace, needsSetup: true, ...more }));
   const scenario = `live/${system.id}`;

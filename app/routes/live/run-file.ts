@@ -5,7 +5,8 @@ import { getLiveFields, getLiveSnapshot, live } from '../../session/live/live.ts
 import { saveJson } from '../../ui/page/save.ts';
 
 export function downloadRunFile(): void {
-  const [snapshot, { view, setup }] = [getLiveSnapshot(), live.getState()];
+  const snapshot = getLiveSnapshot();
+  const { view, setup } = live.getState();
   if (!snapshot || !view || !setup) return;
   const { embed: _, theme: __, ...fields } = getLiveFields();
   const link = { spec: snapshot.spec, view: fields, fingerprint: view.fingerprint };

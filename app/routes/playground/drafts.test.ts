@@ -44,7 +44,8 @@ test.each([
 });
 
 test('pasting another protocol over a draft keeps that draft', () => {
-  const [mine, pasted] = ['const mine = 1;\n'.repeat(9), 'const pasted = 2;\n'.repeat(9)];
+  const mine = 'const mine = 1;\n'.repeat(9);
+  const pasted = 'const pasted = 2;\n'.repeat(9);
   saveEdit('', mine, 'first');
   saveEdit(mine, pasted, 'first');
   expect(listTexts()).toEqual([pasted, mine]);

@@ -24,7 +24,8 @@ export function PicturePane({ exercise, picture }: PicturePaneProps) {
   const [scrolled, setScrolled] = useState(0);
   const room = useSize(pane) ?? { width: 0, height: 0 };
   const scale = chooseScale(picture, room);
-  const [width, height] = [Math.floor(picture.width * scale), Math.floor(picture.height * scale)];
+  const width = Math.floor(picture.width * scale);
+  const height = Math.floor(picture.height * scale);
   const painted = Math.min(width, room.width + 2 * MARGIN);
   const left = Math.max(0, Math.min(width - painted, Math.round(scrolled) - MARGIN));
   const colors = useSyncExternalStore(onPalette, palette);
@@ -52,7 +53,8 @@ export function PicturePane({ exercise, picture }: PicturePaneProps) {
 
 /** A picture that has to scroll anyway keeps its own size, if the pane is high enough. */
 function chooseScale(picture: Size, room: Size): number {
-  const [across, down] = [room.width / picture.width, room.height / picture.height];
+  const across = room.width / picture.width;
+  const down = room.height / picture.height;
   return Math.max(SCALE.least, Math.min(SCALE.most, down, across < SCALE.least ? 1 : across));
 }
 

@@ -14,7 +14,8 @@ interface Move {
 }
 
 export function Slides(props: ActionsProps) {
-  const [back, next] = [findBack(props), findNext(props)];
+  const back = findBack(props);
+  const next = findNext(props);
   const end = (): void => setPresenting(props.exercise.link, false);
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {

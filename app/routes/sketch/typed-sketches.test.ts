@@ -4,7 +4,9 @@ import { EXAMPLES } from './kinds.ts';
 import { completeLink } from './navigation.ts';
 import { saveTyping, typedSketches } from './typed-sketches.ts';
 
-const [FIRST, SECOND, LOGS] = ['X: a>m mine\nY: b<m', 'P: one two', 'S1: 1 2\nS2: 1'];
+const FIRST = 'X: a>m mine\nY: b<m';
+const SECOND = 'P: one two';
+const LOGS = 'S1: 1 2\nS2: 1';
 const listTexts = () => typedSketches.getState().map(({ text }) => text);
 
 /** Types or deletes one character at a time. One text must start with the other. */

@@ -81,7 +81,8 @@ function isReplaced(before: string, after: string): boolean {
 /** Counts the characters of `before` between the start and the end that both texts share. */
 function countRemoved(before: string, after: string): number {
   const length = Math.min(before.length, after.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < length && before[start] === after[start]) start++;
   while (start + end < length && before.at(-1 - end) === after.at(-1 - end)) end++;
   return before.length - start - end;

@@ -123,10 +123,8 @@ test('points that arrive after an undo are dropped', async () => {
 
 test('restoring adds the other sketches of a set, and keeps the first answer to each', () => {
   const first = { sketch: 'mine/set', number: 1, text: 'P: a', replies: { 'lamport a': '2' } };
-  const [again, second] = [
-    { ...first, replies: { 'lamport a': '1' } },
-    { ...first, number: 2 },
-  ];
+  const again = { ...first, replies: { 'lamport a': '1' } };
+  const second = { ...first, number: 2 };
   storeElsewhere(first);
   const { added, undo } = restoreAnswers({ answers: [again, second] }, async () => null);
   expect([added, notebook.getState().answers]).toEqual([1, [first, second]]);

@@ -62,7 +62,8 @@ const MARK = 28;
 
 function findAxis({ plot: { area, axis, height } }: Scene): Spots {
   const y = axis ?? area.bottom;
-  const [left, right] = [area.left - MARGIN, area.right + MARGIN];
+  const left = area.left - MARGIN;
+  const right = area.right + MARGIN;
   return {
     boxes: [{ left, right, top: y - 10, bottom: Math.min(y + 26, height - 2) }],
     direction: line(area.left, y - 24, area.right, y - 24),

@@ -81,10 +81,8 @@ describe('swapping the active run', () => {
 
   it('keeps each run’s view when scrolling is unlinked', () => {
     show();
-    const [here, there] = [
-      { from: 0, until: 9 },
-      { from: 5, until: 7 },
-    ];
+    const here = { from: 0, until: 9 };
+    const there = { from: 5, until: 7 };
     player.setState({ apart: true, view: here, viewThere: there });
     swapRuns(null);
     expect(player.getState()).toMatchObject({ view: there, viewThere: here });

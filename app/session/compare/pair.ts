@@ -147,7 +147,8 @@ export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
   const of = (run: OpenRun, claim: string) =>
     run.verdicts.find((verdict) => verdict.claim === claim) ?? null;
   const rows = [...claims].map(([claim, words]) => {
-    const [above, below] = [of(upper, claim), of(lower, claim)];
+    const above = of(upper, claim);
+    const below = of(lower, claim);
     return { claim, words, above, below, differs: above?.tone !== below?.tone };
   });
   return [...rows.filter(({ differs }) => differs), ...rows.filter(({ differs }) => !differs)];

@@ -89,9 +89,12 @@ export function createHalfScale(trace: Trace, ends: number, plan: StoryPlan): Ti
 
 function merge(a: Trace, b: Trace, pairs: Int32Array, back: Int32Array): MergedRun {
   const capacity = a.length + b.length;
-  const [at, kind] = [new Float64Array(capacity), new Uint8Array(capacity)];
+  const at = new Float64Array(capacity);
+  const kind = new Uint8Array(capacity);
   const numbers = { upper: new Uint32Array(a.length), lower: new Uint32Array(b.length) };
-  let [i, j, length] = [0, 0, 0];
+  let i = 0;
+  let j = 0;
+  let length = 0;
   const take = (data: TraceData, event: number): void => {
     at[length] = data.at[event] ?? 0;
     kind[length] = data.kind[event] ?? 0;

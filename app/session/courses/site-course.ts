@@ -26,7 +26,8 @@ const lastVisit = new StoredValue<Visit>({
  */
 export async function refreshSiteCourse(): Promise<void> {
   const { id, file } = readSiteCourse() ?? {};
-  const [last, loadedAt] = [lastVisit.getState(), Math.floor(performance.timeOrigin)];
+  const last = lastVisit.getState();
+  const loadedAt = Math.floor(performance.timeOrigin);
   if (file === undefined || last.file === file || last.loadedAt > loadedAt) return;
   const stored = packs.getState().opened.find((pack) => pack.id === id);
   if (last.file !== '' && stored && !stored.solutions) {

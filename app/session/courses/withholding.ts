@@ -92,7 +92,8 @@ export function findLinkRefusal(hash: string, { spec, view }: ParsedLink): PageP
 
 /** Returns the step of the open course that may show a run, or null if there is none. */
 export function findEntitledPlace(spec: RunSpec): CoursePlace | null {
-  const [{ open }, via] = [course.getState(), findLeadingStop(spec)];
+  const { open } = course.getState();
+  const via = findLeadingStop(spec);
   if (!open || !via || findSpoiledStop(spec, via)) return null;
   return { course: open.id, stop: asksFirst(via) ? via.href : '' };
 }

@@ -24,7 +24,8 @@ export const classDownload = createStore<DownloadState>(() => ({ chosen: {}, dro
 /** Returns the link of the grading screen, for the course or assignment that a query names. */
 export function toGradingLink(query: string): string {
   const fields = new URLSearchParams(query);
-  const [course, assignment] = [fields.get('course'), fields.get('grade')];
+  const course = fields.get('course');
+  const assignment = fields.get('grade');
   if (assignment) return `#/teach?grade=${encodeURIComponent(assignment)}`;
   return course === null ? '#/teach?grade' : `#/teach?course=${encodeURIComponent(course)}&grade`;
 }

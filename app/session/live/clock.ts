@@ -36,7 +36,9 @@ function isRunning({ view, isPlaying, holds }: LiveState): boolean {
 }
 
 function createTick(): (now: number) => boolean {
-  let [last, written, lead] = [-1, -Infinity, 0];
+  let last = -1;
+  let written = -Infinity;
+  let lead = 0;
   return (now) => {
     const { view, setup, spec, speed, stopsAt } = live.getState();
     if (!view || !setup || !spec) return false;

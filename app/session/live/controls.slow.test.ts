@@ -104,7 +104,8 @@ it('acts and pauses at whole milliseconds', async () => {
 it('steps to the next event and back, and looking back loses nothing', async () => {
   await perform('A write 1');
   await stepLive();
-  const [first, link] = [player.getState().at, buildLiveHash()];
+  const first = player.getState().at;
+  const link = buildLiveHash();
   expect(first).toBeGreaterThan(raft.starts + 1);
   await stepBackLive();
   expect(buildLiveHash()).toContain(`time=${raft.starts + 1}&`);

@@ -76,7 +76,8 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     return current.setState(showProblem({ ...problem, line: view.line, file: view.file }));
   }
   const { fingerprint } = view.value;
-  const [replay, outdated] = [compareReplay(link, fingerprint), { link, spec, fingerprint }];
+  const replay = compareReplay(link, fingerprint);
+  const outdated = { link, spec, fingerprint };
   player.setState({ ...START, show: 'topology', at: view.value.at });
   present(fields.present === true);
   theme.setState(fixTheme(fields.embed ? fields.theme : undefined));

@@ -95,7 +95,8 @@ export function getLiveFields(): LinkView {
 
 /** Returns the URL fragment of the live run, or null if none is open. */
 export function buildLiveHash(fields: LinkView = getLiveFields()): string | null {
-  const [snapshot, { view }] = [getLiveSnapshot(), live.getState()];
+  const snapshot = getLiveSnapshot();
+  const { view } = live.getState();
   if (!snapshot || !view) return null;
   return writeRunLink({ spec: snapshot.spec, fingerprint: view.fingerprint }, withStage(fields));
 }

@@ -62,7 +62,8 @@ it('gives every view the spans of its own window, as the window moves or goes ba
 });
 
 it('notices a moved window after the worker has transferred the previous one', () => {
-  const [kept, sent] = [new Session(toScenario(raft)), new Session(toScenario(raft))];
+  const kept = new Session(toScenario(raft));
+  const sent = new Session(toScenario(raft));
   const { trace } = sent.player.view;
   structuredClone(trace, { transfer: getBuffers(trace) });
   for (const { player } of [kept, sent]) player.advance(3_000_000);

@@ -22,7 +22,10 @@ export interface GraphView {
 }
 
 /** In CSS pixels. */
-const [MARGIN, HEADING, BOX_HEIGHT, ROW_STEP] = [12, 22, 20, 34];
+const MARGIN = 12;
+const HEADING = 22;
+const BOX_HEIGHT = 20;
+const ROW_STEP = 34;
 /** By the number of columns spanned. A long arc clears the labels of the short ones. */
 const ARC_HEIGHTS = [12, 11, 38];
 const MAX_ARC_HEIGHT = 54;
@@ -52,7 +55,8 @@ export function layOutGraph(
     return [{ box, label, text, style: vertex.style, event: vertex.event }];
   });
   const edges = graph.edges.flatMap((edge) => {
-    const [from, to] = [centres.get(edge.from), centres.get(edge.to)];
+    const from = centres.get(edge.from);
+    const to = centres.get(edge.to);
     if (!from || !to) return [];
     const route = grid.isForest ? routeLine(from, to, boxWidth) : routeArc(from, to, pitch);
     return [{ ...route, label: labelEdge(edge), isOnCycle: cycle.has(edge) }];
@@ -122,7 +126,8 @@ function routeArc(from: Point, to: Point, pitch: number): Route {
   // The ends are off centre, so that an arrowhead does not cover the start of the next edge.
   const offset = span === 0 ? -8 : -side * Math.max(2, 11 - 3 * span);
   const base = from.y + (side * BOX_HEIGHT) / 2;
-  const [start, tip] = [from.x + offset, to.x - offset];
+  const start = from.x + offset;
+  const tip = to.x - offset;
   const path = Array.from({ length: 25 }, (_, index) => {
     const t = index / 24;
     return { x: start + (tip - start) * t, y: base + side * height * 4 * t * (1 - t) };

@@ -22,7 +22,8 @@ export function paintEntry(brush: Brush, box: Box, entry: EntryLook, palette: Pa
   const pen = entry.isCommitted ? { color, width: 2 } : { color, width: 1, dash };
   strokeBox(brush, box, pen, ENTRY_RADIUS);
   const term = `${entry.isPlain ? '' : 't'}${entry.term}`;
-  const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2 + 0.5];
+  const x = (box.left + box.right) / 2;
+  const y = (box.top + box.bottom) / 2 + 0.5;
   const style = { y, font: 'value', color } as const;
   const width = measure(term + entry.label, 'value') + 3;
   if (entry.label === '' || width > box.right - box.left - 3) {

@@ -43,7 +43,8 @@ export function paintEdge(brush: Brush, edge: EdgeLook, palette: Palette): void 
   if (!before || !tip) return;
   const color = isOnCycle ? palette.bad : palette.soft;
   strokePath(brush, path, { color, width: isOnCycle ? 2 : 1.2 });
-  const [dx, dy] = [tip.x - before.x, tip.y - before.y];
+  const dx = tip.x - before.x;
+  const dy = tip.y - before.y;
   const scale = ARROWHEAD / Math.sqrt(dx * dx + dy * dy);
   const barbs = [0.5, -0.5].map((side) => ({
     x: tip.x - (dx + side * dy) * scale,

@@ -92,7 +92,10 @@ export function paintKey(brush: Brush, start: Point, right: number, palette: Pal
   for (const item of KEY) {
     const indent = item.paint ? SWATCH.width + 6 : 0;
     const width = indent + measure(item.text, 'words');
-    if (x + width > right) [x, y] = [start.x, y + GRID.key];
+    if (x + width > right) {
+      x = start.x;
+      y = y + GRID.key;
+    }
     item.paint?.(
       brush,
       boxAround({ x: x + SWATCH.width / 2, y }, SWATCH.width, SWATCH.height),
@@ -118,7 +121,8 @@ function paintRow(brush: Brush, grid: LogTable, { server, y }: GridRow, palette:
   const { origin, first, columns, nameWidth, columnWidth, rowHeight, isPlain } = grid;
   if (server.isLeader) {
     const right = origin.x + nameWidth + columns * columnWidth + 1;
-    const [top, bottom] = [y - rowHeight / 2, y + rowHeight / 2];
+    const top = y - rowHeight / 2;
+    const bottom = y + rowHeight / 2;
     paintLeader(brush, { left: origin.x, right, top, bottom }, palette);
   }
   const color = server.isDown ? palette.soft : palette.ink;

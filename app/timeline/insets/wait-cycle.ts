@@ -129,7 +129,8 @@ function paintArrow(brush: Brush, { from, to }: CycleArrow, links: number, palet
   const base = towards(tip, start, 9);
   const dash = from.vertices[0]?.isResource ? [5, 3] : [];
   strokePath(brush, [start, base], { color: palette.bad, width: 1.8, dash });
-  const [dx, dy] = [(tip.y - base.y) / 2, (base.x - tip.x) / 2];
+  const dx = (tip.y - base.y) / 2;
+  const dy = (base.x - tip.x) / 2;
   const barbs = [1, -1].map((side) => ({ x: base.x + side * dx, y: base.y + side * dy }));
   fillPath(brush, [tip, ...barbs], palette.bad);
   write(brush, from.relation, { ...placeLabel(start, tip), font: 'words', color: palette.ink });

@@ -179,11 +179,9 @@ function hidesReceiver(drawing: Drawing, { sent, until, message, points }: Arrow
   const { isFigure, folding } = getFocus(drawing);
   if (!isFigure || until < 0 || message < 0 || isBroadcast(folding.messages[message]!))
     return false;
-  const [end, from, to] = [
-    pointAtX(points, plot.area.right),
-    plot.rowOf(sent),
-    plot.peerRowOf(sent),
-  ];
+  const end = pointAtX(points, plot.area.right);
+  const from = plot.rowOf(sent);
+  const to = plot.peerRowOf(sent);
   if (!end || !from || !to || Math.abs(from.row - to.row) < 2) return false;
   return plot.rows.some(({ y }) => Math.abs(y - end.y) < Math.abs(to.y - end.y));
 }
@@ -255,7 +253,8 @@ export function placeLabel(
       cost += COVER_COST[covered === 'box' && findLeaderBehind(drawing, box) ? 'leader' : covered];
       if (cost > limit) continue;
       // A label beside its arrow could be taken for a neighbour's. A label on its arrow cannot.
-      const [top, bottom] = [box.top - clearance, box.bottom + clearance];
+      const top = box.top - clearance;
+      const bottom = box.bottom + clearance;
       const around = { left: box.left - CLEARANCE, right: box.right + CLEARANCE, top, bottom };
       for (const other of neighbours) {
         if (!crossesBox(other, isOnLine ? box : around)) continue;
@@ -265,7 +264,10 @@ export function placeLabel(
       }
       // A faint arrow has no label, so one that lies on it would seem to be its own.
       if (cost <= limit && faint.some((other) => crossesBox(other, box))) cost += COST.onFaint;
-      if (cost <= limit) [best, limit] = [spot, cost - 0.01];
+      if (cost <= limit) {
+        best = spot;
+        limit = cost - 0.01;
+      }
     }
   }
   return best && placer.place(text, 'words', best);
@@ -273,7 +275,8 @@ export function placeLabel(
 
 /** Returns the paths of the other arrows that a label of this width could touch. */
 function findNeighbours(path: Polyline, front: readonly ArrowMark[], width: number): Polyline[] {
-  const [first, last] = [path[0]!, path.at(-1)!];
+  const first = path[0]!;
+  const last = path.at(-1)!;
   const reach = width + 3 * CLEARANCE;
   const region = {
     left: first.x - reach,

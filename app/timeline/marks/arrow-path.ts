@@ -64,9 +64,11 @@ function computeStub(
   { sent, until, fate: outcome }: MessageSpan,
 ): ArrowPath | null {
   const { plot, traceIndex } = drawing;
-  const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
+  const from = plot.rowOf(sent);
+  const to = plot.peerRowOf(sent);
   if (from && to) return null;
-  const [lane, peer] = [traceIndex.trace.lane(sent), traceIndex.trace.peerLane(sent)];
+  const lane = traceIndex.trace.lane(sent);
+  const peer = traceIndex.trace.peerLane(sent);
   const row = to ?? from;
   if (!row || peer < 0) return null;
   if (!from && outcome !== 'delivered') return null;
@@ -99,7 +101,8 @@ interface Endpoints {
 
 function findEndpoints(drawing: Drawing, { sent, until }: MessageSpan): Endpoints | null {
   const { plot } = drawing;
-  const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
+  const from = plot.rowOf(sent);
+  const to = plot.peerRowOf(sent);
   if (!from) return null;
   // A message without a receiver points down, or up from the last lane.
   const aside = from.y + (from.row + 1 < plot.rows.length ? 40 : -40);
@@ -287,10 +290,8 @@ const LOOP_HEIGHT = 22;
 function loopOver(start: Point, end: Point): Polyline {
   const inset = Math.min(8, (end.x - start.x) / 4);
   const y = start.y - LOOP_HEIGHT;
-  const [left, right] = [
-    { x: start.x + inset, y },
-    { x: end.x - inset, y },
-  ];
+  const left = { x: start.x + inset, y };
+  const right = { x: end.x - inset, y };
   return [start, left, right, end];
 }
 

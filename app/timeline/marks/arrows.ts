@@ -47,7 +47,8 @@ export const arrows = {
   /** Returns the event at the nearer end of the arrow. */
   eventAt({ arrows }: Arrows, point: Point): number | null {
     const arrow = nearest(arrows, ({ points }) => distanceTo(points, point), HIT_RADIUS.line);
-    const [first, last] = [arrow?.points[0], arrow?.points.at(-1)];
+    const first = arrow?.points[0];
+    const last = arrow?.points.at(-1);
     if (!arrow || !first || !last) return null;
     const early = distance(first, point) < distance(last, point);
     return early || arrow.until < 0 ? arrow.sent : arrow.until;

@@ -311,11 +311,10 @@ const EMPTY_RANGE: OccupiedRange = { left: Infinity, right: -Infinity };
 
 /** Returns the width for text in the visible part of a bar. */
 function measureRoom({ plot }: Drawing, bar: BarMark, occupied: OccupiedRange): number {
-  const [left, right] = [Math.max(bar.left, plot.area.left), Math.min(bar.right, plot.area.right)];
-  const [before, behind] = [
-    Math.min(right, occupied.left) - left,
-    right - Math.max(left, occupied.right),
-  ];
+  const left = Math.max(bar.left, plot.area.left);
+  const right = Math.min(bar.right, plot.area.right);
+  const before = Math.min(right, occupied.left) - left;
+  const behind = right - Math.max(left, occupied.right);
   return Math.max(before, behind) - 2 * PADDING - 0.01;
 }
 

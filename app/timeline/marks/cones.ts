@@ -110,7 +110,8 @@ function layOutRegion(
     const event = frontier[lane] ?? null;
     return { x: event === null ? far : clampX(plot.xOf(event)), y };
   });
-  const [first, last] = [edge[0], edge.at(-1)];
+  const first = edge[0];
+  const last = edge.at(-1);
   if (!first || !last || edge.every(({ x }) => Math.abs(x - far) < 1)) return null;
   const outline = [
     { x: far, y: area.top },

@@ -217,10 +217,8 @@ const cache = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
 function getVisibleEvents(drawing: Drawing): readonly (readonly Uint32Array[])[] {
   return memoize(cache, drawing, () => {
     const { rows, timeScale, view } = drawing.plot;
-    const [first, end] = [
-      timeScale.firstEvent(timeScale.toAxis(view.from)),
-      timeScale.firstEvent(timeScale.toAxis(view.until)),
-    ];
+    const first = timeScale.firstEvent(timeScale.toAxis(view.from));
+    const end = timeScale.firstEvent(timeScale.toAxis(view.until));
     // Log entries and spans have their own marks.
     if (['log', 'spans'].includes(getContent(drawing.traceIndex.trace.data))) return [];
     return rows.map(({ tracks, isOffscreen }) =>

@@ -80,7 +80,8 @@ function paintHourglass(brush: Brush, { x, y }: Point, arm: number, { ink, lane 
 /** Paints a console's prompt: a chevron on a filled square. */
 function paintPrompt(brush: Brush, { x, y }: Point, half: number, palette: Palette): void {
   fillPath(brush, square(x, y, half), palette.accent);
-  const [wide, high] = [half * 0.3, half * 0.55];
+  const wide = half * 0.3;
+  const high = half * 0.55;
   const chevron = [
     { x: x - wide, y: y - high },
     { x: x + wide, y },

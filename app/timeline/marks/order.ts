@@ -219,7 +219,8 @@ function placeReason(
   stuck: StuckOperation | null,
 ): Label | null {
   if (!stuck) return null;
-  const [over, under] = [bar.top - LABEL_OFFSET, bar.bottom + LABEL_OFFSET];
+  const over = bar.top - LABEL_OFFSET;
+  const under = bar.bottom + LABEL_OFFSET;
   const [outer, within] = inner === 'bottom' ? [over, under] : [under, over];
   const away = inner === 'bottom' ? -LINE_HEIGHT : LINE_HEIGHT;
   const spots = [outer, outer + away, within, within - away].flatMap((y): LabelAnchor[] => [

@@ -129,7 +129,8 @@ function subtractGaps({ top, bottom }: Segment, gaps: readonly Box[]): readonly 
 
 /** Returns the position of a message that is in flight at this x. */
 function inFlightPoint(points: Polyline, x: number): Point | null {
-  const [first, last] = [points[0], points.at(-1)];
+  const first = points[0];
+  const last = points.at(-1);
   return first && last && first.x < x && x < last.x ? pointAtX(points, x) : null;
 }
 

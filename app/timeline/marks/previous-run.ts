@@ -55,7 +55,8 @@ export const previousRun = {
     for (const bar of previousRun.bars) strokeBox(brush, bar, pen, 5);
     for (const { points, end } of previousRun.arrows) {
       strokePath(brush, points, pen);
-      const [from, tip] = [points.at(-2), points.at(-1)];
+      const from = points.at(-2);
+      const tip = points.at(-1);
       if (from && tip && end === 'head') fillPath(brush, arrowHead(from, tip, 7), palette.faint);
       else if (tip && end === 'lost') paintLoss(brush, tip, palette);
     }
@@ -158,7 +159,8 @@ class PreviousRunLayout {
     const { traceIndex, plot, previousRun } = this;
     const { from, until } = plot.visible;
     const { events, times } = findRemovedEvents(previousRun, traceIndex);
-    const [first, end] = [before(times, from), after(times, until)];
+    const first = before(times, from);
+    const end = after(times, until);
     const removed = events.subarray(first, Math.min(end, first + MAX_DOTS));
     return [...removed].flatMap((event) => this.pointOf(event) ?? []);
   }

@@ -42,7 +42,8 @@ export const requestPath = {
     }
     const { area } = plot;
     const lanes = [...spans].flatMap(([row, { left, right }]) => {
-      const [from, until] = [Math.max(left, area.left - 10), Math.min(right, area.right + 10)];
+      const from = Math.max(left, area.left - 10);
+      const until = Math.min(right, area.right + 10);
       const half = measureLane(drawing, row, from, until);
       const edges = [row.y - half, row.y + half];
       return until > from ? edges.map((y) => line(from, y, until, y)) : [];

@@ -137,14 +137,20 @@ function findPlace(
     const own = cost + price(getDiscBox(disc), 0, limit - cost);
     if (own >= limit) continue;
     const base = own + priceStem(drawing, target, disc, taken);
-    if (shapes.length === 0 && base < limit) [best, limit] = [{ disc, caption: null }, base];
+    if (shapes.length === 0 && base < limit) {
+      best = { disc, caption: null };
+      limit = base;
+    }
     for (const shape of shapes) {
       if (base + shape.cost >= limit) continue;
       const box = locateCaption(disc, side, shape);
       // A caption is further from another disc than from its own.
       const total =
         base + shape.cost + price(box, 2 * GAP, limit - base - shape.cost) * shape.texts.length;
-      if (total < limit) [best, limit] = [{ disc, caption: fillCaption(box, shape) }, total];
+      if (total < limit) {
+        best = { disc, caption: fillCaption(box, shape) };
+        limit = total;
+      }
     }
   }
   return best;

@@ -53,8 +53,10 @@ export const waits = {
   ] satisfies readonly LegendEntry<Waits>[],
 };
 
-/** The size of a bar that has no room for text, and every bar's distance from its lane. */
-const [THIN, GAP] = [7, 2];
+/** The size of a bar that has no room for text. */
+const THIN = 7;
+/** Every bar's distance from its lane. */
+const GAP = 2;
 
 function layOutWait(drawing: Drawing, { from, until, texts }: FoldedWait): WaitMark | null {
   const { plot, placer } = drawing;

@@ -86,7 +86,8 @@ function computeFocus(drawing: Drawing): Focus {
   // A message's broadcast has its duplicates.
   const chosen = [...lit, ...findAll([...near, ...faint]).flatMap(({ broadcast }) => broadcast)];
   const isFolded = (message: Message): boolean => getDepth(message) === 'folded';
-  const [from, until] = [Math.max(0, plot.view.from), Math.min(trace.ends, plot.view.until)];
+  const from = Math.max(0, plot.view.from);
+  const until = Math.min(trace.ends, plot.view.until);
   const isFigure =
     isFolding &&
     !!window &&

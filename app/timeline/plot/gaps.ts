@@ -12,8 +12,10 @@ const UNCROSSED = 0.6;
 const PARTITIONED = 1.5;
 /** An unused lane gets little more than the least gap. */
 const UNUSED_WEIGHT = 0.15;
-/** The weight of each level of served requests, and the levels that get it. */
-const [REQUEST_WEIGHT, MAX_REQUESTS] = [0.3, 8];
+/** The weight of each level of served requests. */
+const REQUEST_WEIGHT = 0.3;
+/** The number of levels that get that weight. */
+const MAX_REQUESTS = 8;
 
 /** Returns the weight of the gap above each row: the mean of the two rows' weights. */
 export function weighGaps(

@@ -42,7 +42,8 @@ export function boxPath(x: number, y: number, [width, height]: Size, corner = 0)
   if (corner === 0) return `M${x} ${y}h${width}v${height}h${-width}z`;
   const arc = (dx: 1 | -1, dy: 1 | -1): string =>
     `a${corner} ${corner} 0 0 1 ${dx * corner} ${dy * corner}`;
-  const [across, down] = [width - 2 * corner, height - 2 * corner];
+  const across = width - 2 * corner;
+  const down = height - 2 * corner;
   const top = `M${x + corner} ${y}h${across}${arc(1, 1)}v${down}`;
   return `${top}${arc(-1, 1)}h${-across}${arc(-1, -1)}v${-down}${arc(1, -1)}z`;
 }

@@ -8,7 +8,10 @@ export function nearest<T>(
   let minDistance = radius;
   for (const item of items) {
     const distance = getDistance(item);
-    if (distance < minDistance) [best, minDistance] = [item, distance];
+    if (distance < minDistance) {
+      best = item;
+      minDistance = distance;
+    }
   }
   return best;
 }

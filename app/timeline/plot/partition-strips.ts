@@ -55,7 +55,8 @@ export function findStripBetween(
   row: number,
   peer: number,
 ): PartitionStrip | null {
-  const [top, bottom] = [Math.min(row, peer), Math.max(row, peer)];
+  const top = Math.min(row, peer);
+  const bottom = Math.max(row, peer);
   const crossed = getStrips(drawing).filter(
     ({ from, until, gap }) => from <= at && at <= until && top <= gap && gap < bottom,
   );

@@ -235,9 +235,11 @@ export function createScale(
   view: TimeView,
   { left, right }: Box,
 ): Scale {
-  const [start, end] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
+  const start = timeScale.toAxis(view.from);
+  const end = timeScale.toAxis(view.until);
   const scale = (right - left) / (end - start);
-  const [first, beyond] = [timeScale.firstEvent(start), timeScale.firstEvent(end)];
+  const first = timeScale.firstEvent(start);
+  const beyond = timeScale.firstEvent(end);
   const visibleRange = {
     from: first < trace.length ? Math.min(view.from, trace.at(first)) : view.from,
     until: beyond > 0 ? Math.max(view.until, trace.at(beyond - 1)) : view.until,

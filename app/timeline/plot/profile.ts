@@ -11,7 +11,8 @@ import { COLUMN_WIDTH } from './footer.ts';
 
 /** Divides a view into the columns of a box. Returns the first event of each, and one more. */
 export function divideView(timeScale: TimeScale, view: TimeView, box: Box): Uint32Array {
-  const [from, until] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
+  const from = timeScale.toAxis(view.from);
+  const until = timeScale.toAxis(view.until);
   const columns = Math.max(1, Math.floor((box.right - box.left) / COLUMN_WIDTH));
   return Uint32Array.from({ length: columns + 1 }, (_, column) => {
     return timeScale.firstEvent(from + ((until - from) * column) / columns);
@@ -27,7 +28,8 @@ export function countEvents(lists: readonly Uint32Array[], edges: Uint32Array): 
 
 /** Counts the operations that are in progress in each column, so a long one fills many. */
 export function countOperations(lanes: readonly Activity[], edges: Uint32Array): Uint32Array {
-  const [begun, ended] = [lanes.map((lane) => lane.begun), lanes.map((lane) => lane.ended)];
+  const begun = lanes.map((lane) => lane.begun);
+  const ended = lanes.map((lane) => lane.ended);
   const countEarlier = (lists: readonly Uint32Array[]): number =>
     lists.reduce((sum, events) => sum + before(events, edges[0]!), 0);
   const ends = countEvents(ended, edges);

@@ -15,7 +15,8 @@ import { buildIndex, buildTrace, type EventSpec } from '../testing/build-trace.t
 import { buildLog, buildRecording } from '../testing/recordings.ts';
 
 describe('the lanes of a recording', () => {
-  const [clients, servers] = [listNames('c', 25), listNames('n', 5)];
+  const clients = listNames('c', 25);
+  const servers = listNames('n', 5);
   const crowd = buildRecording('messages', [...clients, ...servers], clients.flatMap(call));
 
   it('scroll behind an axis that stays in place, up to the last of 256', () => {

@@ -199,7 +199,8 @@ function widenNarrowGaps(gaps: readonly RowDistance[]): number[] {
   const spares = gaps.map(({ distance, least, bars }) => {
     return least === 0 ? 0 : Math.max(0, distance - Math.max(least, bars + BAR_CLEARANCE));
   });
-  const [lack, spare] = [sum(lacks), sum(spares)];
+  const lack = sum(lacks);
+  const spare = sum(spares);
   const moved = Math.min(lack, spare);
   return gaps.map(({ distance }, index) => {
     if (moved === 0) return distance;

@@ -95,10 +95,8 @@ function betweenServers(from: number): EventSpec[] {
 
 /** S1 asks S2 before it answers A. */
 function lookedUp(): EventSpec[] {
-  const [there, back] = [
-    { node: 'S1', peer: 'S2' },
-    { node: 'S2', peer: 'S1' },
-  ];
+  const there = { node: 'S1', peer: 'S2' };
+  const back = { node: 'S2', peer: 'S1' };
   const reply = { ...ASK, type: 'reply' };
   return [
     ...sent(5, 15),

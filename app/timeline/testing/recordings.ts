@@ -62,7 +62,8 @@ export function buildWriteSkew(): { trace: Trace; shown: Partial<DisplayState> }
 export function buildBusyRun(): Trace {
   const events: EventSpec[] = [];
   for (let n = 0; n < 400; n++) {
-    const [burst, cause] = [Math.floor(n / 40), events.length];
+    const burst = Math.floor(n / 40);
+    const cause = events.length;
     const why = n % 120 === 50 ? 'fail' : n % 200 === 90 ? 'info' : 'ok';
     const call = { ms: 10 * burst, node: 'c1', type: 'put', n };
     events.push({ ...call, kind: 'begin', data: { key: 'x', args: {}, process: 0 } });

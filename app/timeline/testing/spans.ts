@@ -35,8 +35,14 @@ export function buildSpans(lines: readonly string[]): Trace {
     const [id, parentId, serviceName, kind, start, duration, flag] = line.split(' ');
     const timestamp = ORIGIN + 1000 * Number(start);
     return {
-      ...{ traceId: '1', id, name: id, parentId, kind, localEndpoint: { serviceName } },
-      ...{ timestamp, duration: 1000 * Number(duration) },
+      traceId: '1',
+      id,
+      name: id,
+      parentId,
+      kind,
+      localEndpoint: { serviceName },
+      timestamp,
+      duration: 1000 * Number(duration),
       tags: flag === 'failed' ? { error: 'refused' } : {},
       annotations: flag === 'event' ? [{ timestamp: timestamp + 2000, value: 'retry' }] : [],
     };

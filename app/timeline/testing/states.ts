@@ -90,7 +90,8 @@ function blocked(count: number): EventSpec[] {
   };
   const rest: EventSpec[] = [{ ms: 30, kind: 'unblocked', node: 'S1', cause: 0 }];
   const taken = arrived.map((_one, n): EventSpec => {
-    const [ms, cause] = [30 + (n * 8) / count, 1 + count + n];
+    const ms = 30 + (n * 8) / count;
+    const cause = 1 + count + n;
     return { ms, kind: 'step', node: 'S1', type: 'ask', cause };
   });
   const sorted = [block, ...sent, ...arrived, ...rest, ...taken, end(44)];

@@ -73,7 +73,8 @@ class Run {
     );
     this.clients = names.slice(0, CLIENTS);
     const [leader = '', ...followers] = names.slice(CLIENTS);
-    [this.leader, this.followers] = [leader, followers];
+    this.leader = leader;
+    this.followers = followers;
     for (const name of names) this.emit('start', name);
     this.recordState(leader, 'leader', this.emit('step', leader));
     for (const client of this.clients) this.think(client);

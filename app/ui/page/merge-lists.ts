@@ -17,10 +17,14 @@ export function mergeLists<T>(
   { keyOf, resolve }: ListRules<T>,
 ): readonly T[] {
   const index = (list: readonly T[]) => new Map(list.map((item) => [keyOf(item), item]));
-  const [inBase, inMine, inTheirs] = [index(base), index(mine), index(theirs)];
+  const inBase = index(base);
+  const inMine = index(mine);
+  const inTheirs = index(theirs);
   const keys = mergeOrder([...inBase.keys()], [...inMine.keys()], [...inTheirs.keys()]);
   return keys.flatMap((key) => {
-    const [old, my, their] = [inBase.get(key), inMine.get(key), inTheirs.get(key)];
+    const old = inBase.get(key);
+    const my = inMine.get(key);
+    const their = inTheirs.get(key);
     const merged = mergeValues(old, my, their, () => {
       return my === undefined || their === undefined ? (my ?? their) : resolve(old, my, their);
     });

@@ -7,7 +7,8 @@ import { mergeValues } from './merge.ts';
  */
 export function mergeText(base: string, mine: string, theirs: string): string {
   return mergeValues(base, mine, theirs, () => {
-    const [my, their] = [findEdit(base, mine), findEdit(base, theirs)];
+    const my = findEdit(base, mine);
+    const their = findEdit(base, theirs);
     const [first, second] = my.from < their.from ? [my, their] : [their, my];
     if (first.from < second.from && first.to <= second.from) {
       const between = base.slice(first.to, second.from);
@@ -32,9 +33,11 @@ interface TextEdit {
  */
 function findEdit(base: string, edited: string): TextEdit {
   const splitWords = (text: string) => text.match(/\s+|\S+/g) ?? [];
-  const [old, now] = [splitWords(base), splitWords(edited)];
+  const old = splitWords(base);
+  const now = splitWords(edited);
   const shorter = Math.min(old.length, now.length);
-  let [head, tail] = [0, 0];
+  let head = 0;
+  let tail = 0;
   while (head < shorter && old[head] === now[head]) head++;
   while (head + tail < shorter && old.at(-1 - tail) === now.at(-1 - tail)) tail++;
   return {

@@ -34,7 +34,8 @@ function add(tab: Tab, item: string): void {
 }
 
 test('a tab keeps another tab’s additions and deletions', () => {
-  const [first, second] = [openTab(), openTab()];
+  const first = openTab();
+  const second = openTab();
   add(first, 'a');
   add(second, 'b');
   first.update((list) => list.filter((item) => item !== 'a'));

@@ -62,7 +62,8 @@ function listTexts({ id, text, ancestors }: Version): Map<string, string | null>
 }
 
 function mergePair(earlier: Version, later: Version, merge: MergeTexts): Version {
-  const [first, second] = [listTexts(earlier), listTexts(later)];
+  const first = listTexts(earlier);
+  const second = listTexts(later);
   const common = [...first.keys()].filter((id) => second.has(id));
   const findText = (id: string) => first.get(id) ?? second.get(id) ?? null;
   const base = common[0] === undefined ? null : findText(common[0]);
@@ -75,7 +76,8 @@ function mergePair(earlier: Version, later: Version, merge: MergeTexts): Version
   const ids = [...own.toSorted((a, b) => a.age - b.age).map(({ id }) => id), ...common];
   let previous: string | null = text;
   const ancestors = ids.map((id): Ancestor => {
-    const [from, to] = [previous, findText(id)];
+    const from = previous;
+    const to = findText(id);
     previous = from === null ? null : to;
     return from === null || to === null ? [id] : [id, findPatch(from, to)];
   });

@@ -141,7 +141,9 @@ function isRefused(read, { text, gaps }) {
 test('pruning changes no result, and an edit gets the true result or none', async () => {
   const check = (numbers, length) => {
     const write = createWriter(numbers);
-    const [read, edit, text] = [write(READS, 0), write(READS, 0), writeFile(write, length)];
+    const read = write(READS, 0);
+    const edit = write(READS, 0);
+    const text = writeFile(write, length);
     const pruned = pruneFiles([
       { name: '', text: writeMain(read), imports: new Map([['a', 'a.js']]) },
       { name: 'a.js', text, imports: new Map() },

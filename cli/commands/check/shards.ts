@@ -43,7 +43,9 @@ export function toCheckWork(
   { selected, limits }: CheckRequest,
   parts: readonly CheckPart[],
 ): LessonWork | ProtocolWork {
-  const [lessons, found, code] = [listBatches(selected), parts.flat(), selected[0]?.lesson.code];
+  const lessons = listBatches(selected);
+  const found = parts.flat();
+  const code = selected[0]?.lesson.code;
   const { seeds, parameters } = limits;
   return code === undefined
     ? {

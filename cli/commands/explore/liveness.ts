@@ -48,7 +48,8 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
   const typed = [...read.values.keys(), ...read.lists.keys(), ...read.switches];
   const other = typed.find((option) => !ALLOWED.includes(option));
   if (other !== undefined) return inputError(`--${other} cannot be combined with --liveness.`);
-  const [requested, { lesson }] = [asked.options.claims, subject.scenario];
+  const requested = asked.options.claims;
+  const { lesson } = subject.scenario;
   const states = read.values.get('states');
   const options = { ...asked.options, ...(states !== undefined && { maxStates: Number(states) }) };
   const found = withProgress(terminal, (show) =>

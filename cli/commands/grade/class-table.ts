@@ -26,7 +26,8 @@ import { ENGINE_FORMAT } from '../../../sim-core/base/engine-format.ts';
 import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
 
 /** Of a run with more than `MAX_STEPS` steps, only the last ones are printed without `--steps`. */
-const [MAX_STEPS, LAST_STEPS] = [40, 12];
+const MAX_STEPS = 40;
+const LAST_STEPS = 12;
 
 export function formatClassTable(
   graded: GradedClass,

@@ -21,7 +21,9 @@ export const link = (name?: string, text?: string) =>
   PAGE + writeAnswersLink(createSubmission(name, text));
 export const file = (name?: string, text?: string) => writeAnswers(createSubmission(name, text));
 
-export const [ADA, BOB, NAMELESS] = [link('Ada'), link('Bob'), link()];
+export const ADA = link('Ada');
+export const BOB = link('Bob');
+export const NAMELESS = link();
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;
 

@@ -28,7 +28,8 @@ export const CLUSTERS: Record<string, () => Cluster> = {
 
 /** Gives each node a state of its own. */
 export function separate(create: () => Cluster): Cluster {
-  const [first, second] = [create(), create()];
+  const first = create();
+  const second = create();
   return (request, server) => (server === 'n0' ? first : second)(request, server);
 }
 

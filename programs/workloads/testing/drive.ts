@@ -41,10 +41,21 @@ export function drive(
       const script = perform(request);
       for (let next = script.next(); !next.done;) {
         const { body, name, input, key = '', details = {} } = next.value;
-        const [lane, begun] = [`c${index + 1}`, 2 * history.length];
+        const lane = `c${index + 1}`;
+        const begun = 2 * history.length;
         const operation = {
-          ...{ lane, process: lane, server, request: body, name, input, key, details },
-          ...{ begun, ended: begun + 1, begunAt: 1000 * begun, endedAt: 1000 * (begun + 1) },
+          lane,
+          process: lane,
+          server,
+          request: body,
+          name,
+          input,
+          key,
+          details,
+          begun,
+          ended: begun + 1,
+          begunAt: 1000 * begun,
+          endedAt: 1000 * (begun + 1),
           ...complete(next.value, body && cluster(body, server)),
         };
         history.push(operation);

@@ -15,7 +15,8 @@ export default protocol<Messages>('Chain replication', (sim) => {
   const atTail = sim.defaultVariant('read at the tail');
   const writes = sim.parameter('writes', 2, { min: 1, max: 10, explore: 1 });
   // The model checker tries one read with a crash, or two reads at any server without a crash.
-  const [spreads, retries] = [!atTail && !noResend, atTail || craq];
+  const spreads = !atTail && !noResend;
+  const retries = atTail || craq;
   const reads = sim.parameter('reads', 6, { min: 1, max: 20, explore: spreads ? 2 : 1 });
   sim.explore({ maxCrashes: spreads ? 0 : 1, maxTimeouts: 0 });
   const register = sim.linearizable('register', { initial: 0 });

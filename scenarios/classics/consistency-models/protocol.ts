@@ -9,7 +9,9 @@ type Messages = {
   update: { keys: string[] };
 };
 
-const [LIN, SEQ, CAUSAL] = ['linearizable', 'sequentially-consistent', 'causally-consistent'];
+const LIN = 'linearizable';
+const SEQ = 'sequentially-consistent';
+const CAUSAL = 'causally-consistent';
 const AVAILABLE = 'every process finishes';
 
 export default protocol<Messages>('Consistency models and CAP', (sim) => {

@@ -5,7 +5,8 @@ import { createSeedRunner } from '../../../sim-core/run/run.ts';
 import { loadSource } from '../../../sim-core/testing/user-protocol.ts';
 
 const source = readFileSync(new URL('protocol.ts', import.meta.url), 'utf8');
-const [REPLICAS, SEEDS] = [30, 40];
+const REPLICAS = 30;
+const SEEDS = 40;
 
 // Demers et al. derive s = exp(-2(1 - s)) for the share s that is missed, which gives 0.20.
 it('a rumour that stops at its first useless call misses about 20% of a large group', () => {

@@ -5,7 +5,9 @@ import { createSeedRunner } from '../../../sim-core/run/run.ts';
 import { getVerdict, loadSource } from '../../../sim-core/testing/user-protocol.ts';
 
 const SOURCE = readFileSync(new URL('protocol.ts', import.meta.url), 'utf8');
-const [BLOCKS, SHARE, SEEDS] = [40, 0.3, 500];
+const BLOCKS = 40;
+const SHARE = 0.3;
+const SEEDS = 500;
 
 /** The probability that the fork is strictly longer at some time after z honest blocks. */
 function computeOdds(z) {

@@ -54,7 +54,8 @@ function buildCluster(
 ): Cluster {
   const config = lookUp(VARIANTS, variant);
   const { noMerge = false, ...options } = config;
-  const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
+  const think = ms(parameters['think'] ?? 0);
+  const busy = ms(parameters['busy'] ?? 0);
   const flags = noMerge ? (['NO_MERGE'] as const) : [];
   const kvs = { ...options, contents: FIRST_IN_QUEUE, busy: { low: 0, high: busy } };
   return {

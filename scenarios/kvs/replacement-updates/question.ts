@@ -75,7 +75,9 @@ const RATE_QUESTIONS: Readonly<Record<string, RateQuestion>> = {
 
 /** @param missed index of the first name that the scheduler missed, or -1 */
 function explainOutcome(run: RunHistory, names: readonly TraceEvent[], missed: number) {
-  const [before, lost, next] = [names[missed - 1], names[missed], names[missed + 1]];
+  const before = names[missed - 1];
+  const lost = names[missed];
+  const next = names[missed + 1];
   if (!lost) return { because: SUCCESS_REASONS[run.variant] ?? '', decides: names.at(-1) ?? null };
   const item = getJobName(lost);
   if ([before, next].some((other) => other && getJobName(other) === item)) {

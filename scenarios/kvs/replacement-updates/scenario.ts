@@ -68,7 +68,8 @@ export const scenario: Scenario = {
 function build(variant: string, parameters: Parameters): Cluster {
   const config = lookUp(VARIANTS, variant);
   const { values = [], sums, appends = false, merges = true, flags = [] } = config;
-  const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
+  const think = ms(parameters['think'] ?? 0);
+  const busy = ms(parameters['busy'] ?? 0);
   const work = busy === 0 ? {} : { busy: { low: 0, high: busy } };
   const kvs = { contents: NOTHING_SUBMITTED, merges, ...work };
   const programs = sums

@@ -75,7 +75,8 @@ function buildCluster(
   variant: string,
   { ranks, states, parameters }: Size,
 ): Cluster {
-  const [busy, gap] = [ms(parameters['busy'] ?? 0), ms(parameters['gap'] ?? 0)];
+  const busy = ms(parameters['busy'] ?? 0);
+  const gap = ms(parameters['gap'] ?? 0);
   const job = { about: JOB, maker: 'wreck', follower: 'JSC', states };
   return {
     nodes: [

@@ -180,7 +180,8 @@ export class WatchNarrator {
     const text = `${client}’s watch of ${quote(key)} reported ${quote(value)}`;
     const commits = this.commits.list(key);
     const position = commits.findLastIndex((one) => one.value === value);
-    const [commit, latest] = [commits[position], commits.at(-1)];
+    const commit = commits[position];
+    const latest = commits.at(-1);
     const mark = { event: index, label: 'notified' };
     if (isRenewed) {
       const since = commits.findLastIndex(

@@ -148,7 +148,8 @@ export class KvsNarrator implements Narrator {
   }
 
   private tellFact(event: TraceEvent, scene: Scene): Draft | null {
-    const [commit, read] = [this.commits.see(event), readFact(event, 'read')];
+    const commit = this.commits.see(event);
+    const read = readFact(event, 'read');
     const call = this.calls.get(event.request);
     if (call && read) this.served.set(call, read.version);
     if (!call || commit?.key !== call.key || commit.value !== call.args['value']) return null;
@@ -200,7 +201,8 @@ export class KvsNarrator implements Narrator {
     if (findJob(commit.key))
       return 'The job’s key holds only its latest state: each commit overwrites the last.';
     const commits = this.commits.list(commit.key);
-    const [old, latest] = [commits.at(-2), commits.at(-1)];
+    const old = commits.at(-2);
+    const latest = commits.at(-1);
     const name = ({ client, value }: Commit): string => `${client}’s ${quote(value)}`;
     const rule = 'The last commit to reach rank0 wins.';
     if (latest && latest.event.index > commit.event.index)
@@ -231,7 +233,8 @@ export class KvsNarrator implements Narrator {
     const { value } = getFields(data);
     const shown = quote(String(value).trim().replaceAll('\n', ', '));
     const text = `${node} ${why === 'ok' ? `read ${shown} from` : 'did not find'} ${quote(key)}`;
-    const [broker, version] = [this.commits.getBroker(node), this.served.get(call)];
+    const broker = this.commits.getBroker(node);
+    const version = this.served.get(call);
     if (version === undefined) return { kind: 'result', text: `${text}.`, reason: '' };
     const source = `${broker} answered from its copy of version ${version}`;
     const newest = this.commits.list(key).findLast(({ event }) => event.index < begin.index);

@@ -28,7 +28,8 @@ export class JobNarrator {
 
   tell(event: TraceEvent, scene: Scene): Draft | null {
     if (event.kind === 'crash') this.crashes.set(event.node, event.index);
-    const [executed, committed] = [readFact(event, 'executed'), readFact(event, 'committed')];
+    const executed = readFact(event, 'executed');
+    const committed = readFact(event, 'committed');
     if (executed) return this.tellRun(event, jobNumber(executed.request), scene);
     if (committed?.store === 'jobs') return this.tellSubmission(event, jobNumber(committed.key));
     if (committed?.store !== 'results') return null;
@@ -37,7 +38,8 @@ export class JobNarrator {
 
   /** "3 of 12 jobs are done", or '' before the first job. A job is done once it has run. */
   describeProgress(): string {
-    const [jobs, done] = [this.jobs, this.runs.size];
+    const jobs = this.jobs;
+    const done = this.runs.size;
     if (jobs === 0) return '';
     if (jobs === 1) return done === 1 ? 'job 1 is done' : 'job 1 is not done yet';
     if (done === jobs) return `${jobs === 2 ? 'both' : `all ${jobs}`} jobs are done`;

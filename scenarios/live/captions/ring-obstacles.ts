@@ -39,7 +39,8 @@ export function findObstacle(
   lostSteps: ReadonlySet<string>,
   round: string,
 ): Obstacle | null {
-  const [record, status] = [readRecord(scene), scene.getStatus(RECORD)];
+  const record = readRecord(scene);
+  const status = scene.getStatus(RECORD);
   if (!record || status !== 'up') {
     return {
       topic: 'record',
@@ -80,7 +81,8 @@ export function nameStep(member: NodeId, epoch: number, phase: number): string {
 function describeNoLeader(scene: Scene, leader: NodeId, absence: string): Obstacle {
   const standby = MASTERS.find((one) => one !== leader) ?? '';
   const text = toSentence(`${nameNode(leader)} is ${absence}, so no one leads the ring`);
-  const [name, excuse] = [nameNode(standby), describeAbsence(scene, standby, RECORD)];
+  const name = nameNode(standby);
+  const excuse = describeAbsence(scene, standby, RECORD);
   if (excuse !== '') {
     const reason = toSentence(`${name} cannot take over, because it is ${excuse}`);
     return { topic: 'no standby', label: 'no leader', text, reason };

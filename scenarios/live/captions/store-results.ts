@@ -46,7 +46,8 @@ export function formatLead(first: Write, { arrival }: Execution): string {
 
 export function tellSuccess(execution: Execution): Draft {
   const { call, found } = execution;
-  const [key, value] = [quote(call.key), quote(call.args['content'])];
+  const key = quote(call.key);
+  const value = quote(call.args['content']);
   const old = found?.value ?? null;
   const tell = (text: string, reason: string): Draft => ({ kind: 'result', text, reason });
   if (call.name === 'get')

@@ -194,7 +194,8 @@ export class StoreNarrator implements Narrator {
   }
 
   private tellWrite({ call, arrival }: Execution, scene: Scene): Draft {
-    const [key, { content }] = [quote(call.key), call.args];
+    const key = quote(call.key);
+    const { content } = call.args;
     const reason =
       content === undefined ? `It removed ${key}.` : `It set ${key} to ${quote(content)}.`;
     const text = `The server executed ${nameCall(call)}`;

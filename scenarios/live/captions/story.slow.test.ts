@@ -9,7 +9,8 @@ import { startLive, unwrap } from '../testing/play.ts';
 const find = (id: string) => unwrap(findScenario(id, SCENARIOS));
 const lostReply = find('store/lost-reply');
 const variant = 'retry-update';
-const [EARLY, LATE] = ['after the store has executed the call', 'A times out, and cannot tell'];
+const EARLY = 'after the store has executed the call';
+const LATE = 'A times out, and cannot tell';
 
 function tell(player: LivePlayer): string {
   const { history } = unwrap(player.finish()).narration;

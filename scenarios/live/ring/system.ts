@@ -116,7 +116,8 @@ export const ring: LiveSystem = {
     };
   },
   connect(size) {
-    const [masters, members] = [['Master', DEPUTY], MEMBERS.slice(0, size + 1)];
+    const masters = ['Master', DEPUTY];
+    const members = MEMBERS.slice(0, size + 1);
     return [
       ...[...CLIENTS, ...masters, ...members].map((name) => [name, 'Record'] as const),
       ...masters.flatMap((master) => members.map((name) => [master, name] as const)),

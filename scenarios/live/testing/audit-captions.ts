@@ -31,7 +31,8 @@ const LOOKS = 8;
 export function auditCaptions(scenario: Scenario, player: LivePlayer): Audit {
   const { narration, ends } = unwrap(player.finish());
   const history = readHistory(player);
-  const [told, last] = [history.slice(0, -1), history.slice(-1)];
+  const told = history.slice(0, -1);
+  const last = history.slice(-1);
   const run = display(scenario, player.spec);
   const trace = openTrace(run.trace);
   const events = flattenEvents(trace).filter(({ index }) => !isLeftOpen(trace.event(index)));

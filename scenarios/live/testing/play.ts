@@ -91,11 +91,9 @@ export function repairAll(player: LivePlayer): void {
 function drawAction(status: LiveStatus, draw: Draw, n: number, pace: number): LiveAction {
   const pick = <Item>(items: readonly Item[]): Item | undefined => items[draw(items.length || 1)];
   const kind = draw(20);
-  const [offer, spec, message] = [
-    pick(status.offers),
-    pick(status.commands),
-    pick(status.messages),
-  ];
+  const offer = pick(status.offers);
+  const spec = pick(status.commands);
+  const message = pick(status.messages);
   if (kind < 2 && offer) return { type: 'command', ...offer.command };
   if (kind < 9 && spec) {
     const args = spec.args.map(({ choices, example = 'x' }) => {

@@ -32,7 +32,8 @@ export const question: Question = {
   tell(run) {
     const write = run.first({ kind: 'fact', type: 'committed' });
     const lastWrite = run.last({ kind: 'fact', type: 'committed' });
-    const [first, last] = [write?.part ?? '', lastWrite?.part ?? ''];
+    const first = write?.part ?? '';
+    const last = lastWrite?.part ?? '';
     const read = run.last({ kind: 'fact', part: last, type: 'read' });
     const result = getField(lastWrite, 'value');
     const refused = run.first({ kind: 'step', part: last, enters: 'refused' });

@@ -12,8 +12,10 @@ import { defineWideModel, type WideVariant } from './wide-model.ts';
 const LOCK = 'lock';
 const TIMED = { timeout: ms(5) };
 
-const [TAKE, RELEASE] = [acquire(LOCK), release(LOCK)];
-const [READ, WRITE] = [acquire(LOCK, 'acquire_read'), acquire(LOCK, 'acquire_write')];
+const TAKE = acquire(LOCK);
+const RELEASE = release(LOCK);
+const READ = acquire(LOCK, 'acquire_read');
+const WRITE = acquire(LOCK, 'acquire_write');
 
 const READERS_AND_WRITERS = [
   [READ, acquire(LOCK, 'promote'), RELEASE],

@@ -80,10 +80,12 @@ function drawFlappingLinks(plan: FaultPlan, choices: Choices): TimedFault[] {
       .filter((pair) => draw(`fails ${pair.join(' ')}`, 3) === 0)
       .flatMap(([one, other]) => {
         const fail = draw(`holds ${one} ${other}`, 3) === 0 ? clog : cut;
-        const [there, back] = [fail(one, other), fail(other, one)];
+        const there = fail(one, other);
+        const back = fail(other, one);
         return [[there], [back]][draw(`way ${one} ${other}`, 6)] ?? [there, back];
       });
-    const [start, end] = [phase * length, (phase + 1) * length - 1];
+    const start = phase * length;
+    const end = (phase + 1) * length - 1;
     const victim = mortal[draw('victim', Math.max(1, 3 * mortal.length))];
     const crashesAt = start + draw('crash', length - 2);
     return [

@@ -38,7 +38,8 @@ it('delivers a message of the ring’s first epoch to a node that has seen the s
     source: '',
     memory: { eventKinds: ['deliver'] },
     monitor() {
-      let [epoch, isStale] = [0, false];
+      let epoch = 0;
+      let isStale = false;
       return {
         see({ kind, node, type, data }: TraceEvent) {
           if (kind !== 'deliver' || node !== 'A' || type !== 'SYNC') return;

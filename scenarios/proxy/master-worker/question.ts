@@ -21,7 +21,8 @@ export const question: Question = {
     const tasks = run.all(task);
     const results = run.all(result);
     const [first = null, second = null] = tasks;
-    const [firstResult = null, last = null] = [results[0], results.at(-1)];
+    const firstResult = results[0] ?? null;
+    const last = results.at(-1) ?? null;
     if (results.length < 3) {
       return {
         right: 2,

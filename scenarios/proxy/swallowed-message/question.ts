@@ -41,7 +41,8 @@ export const question: Question = {
   tell(run) {
     const checkIn = run.first(checksIn);
     const handled = run.first({ kind: 'begin', node: 'master', type: 'on_check_in' });
-    const [requestEvent, replyEvent] = [run.first(requestSent), run.first(answer)];
+    const requestEvent = run.first(requestSent);
+    const replyEvent = run.first(answer);
     const isMeanwhile = isBetween(checkIn, requestEvent, replyEvent);
     const measure = timeFrom(replyEvent, checkIn);
     if (!handled) {

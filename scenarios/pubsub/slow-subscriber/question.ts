@@ -72,7 +72,8 @@ function findBlockedCall(run: RunHistory) {
   const ends = run.all({ kind: 'end', node: 'P', type: 'publish' });
   const calls = run.all({ kind: 'begin', node: 'P', type: 'publish' });
   const index = calls.findIndex((begin, nth) => (ends[nth]?.at ?? begin.at) > begin.at);
-  const [begin, end] = [calls[index], ends[index]];
+  const begin = calls[index];
+  const end = ends[index];
   return begin && end ? { begin, end } : null;
 }
 

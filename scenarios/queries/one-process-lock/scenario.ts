@@ -92,7 +92,8 @@ function withLocks(variant: string): readonly NodeSpec[] {
  */
 function withRegistry(then: readonly Step[] = [step('get', 'Q', 5)]): readonly NodeSpec[] {
   const queries = { Q: query(TAKES) };
-  const [first, second] = [step('store', 'Q', 0, 100), step('store', 'Q', 200, 4000)];
+  const first = step('store', 'Q', 0, 100);
+  const second = step('store', 'Q', 200, 4000);
   return flowKit({
     A: { queries, users: { analyst: [first, ...then] } },
     B: { queries, users: { colleague: [second, step('get', 'Q', 5)] } },

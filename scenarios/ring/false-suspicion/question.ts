@@ -11,7 +11,8 @@ const suspected = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as con
 export const question: Question = {
   // The outcome depends on whether SYNC 1 precedes the partition, so stop before either is visible.
   stop(run) {
-    const [partitionStart, begins] = [run.first(PARTITION), run.first(syncToA(1))];
+    const partitionStart = run.first(PARTITION);
+    const begins = run.first(syncToA(1));
     return partitionStart && begins && begins.index < partitionStart.index
       ? begins
       : partitionStart;

@@ -34,7 +34,8 @@ export const question: Question = {
 
   tell(run) {
     const { first, second, arrives, begins } = findKeyEvents(run);
-    const [firstCaller, other] = [first?.node ?? '', second?.node ?? ''];
+    const firstCaller = first?.node ?? '';
+    const other = second?.node ?? '';
     const isStuck = run.first({ kind: 'end', node: firstCaller })?.why !== 'ok';
     return {
       right: isStuck ? 3 : 0,

@@ -36,7 +36,8 @@ export const question: Question = {
 
   tell(run) {
     const { gaveUp, next, late, end } = findKeyEvents(run);
-    const [previous, current] = [getRequestNumber(gaveUp), getRequestNumber(next)];
+    const previous = getRequestNumber(gaveUp);
+    const current = getRequestNumber(next);
     const received = getRequestNumber(end);
     const isWrong = received === previous;
     const result = received === '' ? 'no reply' : `the reply to call ${received}`;

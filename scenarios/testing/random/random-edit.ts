@@ -160,7 +160,8 @@ function listNetworkEdits(nodes: readonly NodeId[], target: Target, pick: Picker
   ];
 }
 
-const [CHANCE, JITTER] = [ratio(1, 5), { low: 0, high: ms(50) }];
+const CHANCE = ratio(1, 5);
+const JITTER = { low: 0, high: ms(50) };
 
 const CONDITIONS: readonly Rule[] = [
   { type: 'loss', chance: CHANCE },

@@ -83,7 +83,8 @@ function editMessage({ messages, ends }: RunContents, pick: Picker): Interventio
 
 function editTimer({ timers, ends }: RunContents, pick: Picker): Intervention[] {
   if (timers.length === 0) return [];
-  const [one, other] = [pick(timers), pick(timers)];
+  const one = pick(timers);
+  const other = pick(timers);
   const hurry: Intervention = { do: 'hurry', at: pick.below(ends + 1), ...one };
   const isSame = JSON.stringify(one) === JSON.stringify(other);
   return [isSame ? hurry : pick<Intervention>([hurry, { do: 'collide', timers: [one, other] }])];
@@ -117,7 +118,8 @@ function randomPause({ nodes, ends }: RunContents, pick: Picker): Intervention[]
 function randomPartition({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
   const [one, two, ...rest] = shuffle(nodes, pick);
   if (one === undefined || two === undefined) return [];
-  const [left, right] = [[one], [two, ...rest]];
+  const left = [one];
+  const right = [two, ...rest];
   const ofThree: readonly Partition[] = [
     { type: 'bridge', node: one, sides: [[two], rest] },
     { type: 'majorityRing', ring: nodes },
@@ -132,7 +134,8 @@ function randomPartition({ nodes, ends }: RunContents, pick: Picker): Interventi
 }
 
 function randomClog({ nodes, ends }: RunContents, pick: Picker): Intervention[] {
-  const [from, to] = [pick(nodes), pick(nodes)];
+  const from = pick(nodes);
+  const to = pick(nodes);
   return pick([
     faultInterval(ends, pick, { type: 'clog', from }, { type: 'unclog', from }),
     faultInterval(ends, pick, { type: 'clog', from, to }, { type: 'unclog' }),
@@ -186,7 +189,8 @@ function nemesis({ messages, nodes }: RunContents, pick: Picker): Intervention[]
   const kind = pick(['deliver', 'send', 'persist'] as const);
   const what = kind === 'persist' ? { kind } : { kind, type };
   const node = pick([THAT_NODE, pick(nodes)]);
-  const [times, after] = [1 + pick.below(3), pick.below(ms(20))];
+  const times = 1 + pick.below(3);
+  const after = pick.below(ms(20));
   const chance = ratio(1 + pick.below(10), 10);
   return [
     { do: 'when', when: what, fault: { type: 'crash', node }, after, chance, times },

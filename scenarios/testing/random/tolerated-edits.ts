@@ -100,7 +100,8 @@ export function sweepEdits(
 function createObserver(cluster: Cluster, skipsUnreadEvents: boolean): (spec: RunSpec) => SweptRun {
   const options = { stepper: standardStepper(), skipFingerprint: true, skipsUnreadEvents };
   return (spec) => {
-    const [log, contents] = [recordFaults(), recordContents()];
+    const log = recordFaults();
+    const contents = recordContents();
     const recorder = combineRecorders([log, contents]);
     try {
       const result = runCluster(cluster, spec, { ...options, recorder });
@@ -125,7 +126,8 @@ function addRandomEdit(
 }
 
 function listGuaranteed(tolerance: Tolerance, { result, log }: SweptRun): string[] {
-  const [faults, run] = [listUserFaults(result, log), observeRun(result, log)];
+  const faults = listUserFaults(result, log);
+  const run = observeRun(result, log);
   const claims = Object.values(tolerance.claims).flat();
   return claims.filter((claim) => findBreaches(tolerance, claim, faults, run).length === 0);
 }

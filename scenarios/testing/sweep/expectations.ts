@@ -12,7 +12,8 @@ import { findWrongRates } from './rates.ts';
 
 /** A variant with longer runs gets fewer seeds. `npm run soak -- --each` tries thousands. */
 const EVENTS_PER_VARIANT = 6000;
-const [MIN_SEEDS, MAX_SEEDS] = [24, 100];
+const MIN_SEEDS = 24;
+const MAX_SEEDS = 100;
 
 export function checkExpectations(scenario: Scenario, runs: LessonRuns): void {
   const getTally = (variant: string): Tally => runs.tally(variant, countSeeds(runs, variant));

@@ -93,7 +93,8 @@ function checkDeterminism(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): voi
         const cluster = buildCluster(scenario, spec);
         const other = { ...cluster, nodes: permuteNodes(cluster.nodes, rotation) };
         const stepper = withPermutedKeys(standardStepper(), rotation);
-        const [one, two] = [runTwice(scenario, spec), runCluster(other, spec, { stepper })];
+        const one = runTwice(scenario, spec);
+        const two = runCluster(other, spec, { stepper });
         expect(two.fingerprint).toBe(one.fingerprint);
         expect(two.verdicts).toEqual(one.verdicts);
       }),

@@ -82,7 +82,8 @@ function hasStepNumber(painting: Painting, event: number): boolean {
 /** The text is beside the event, or in a band that starts at the event. */
 function hasLaneText(painting: Painting, event: number): boolean {
   const { scene, texts, arrows } = painting;
-  const [x, row] = [scene.plot.xOf(event), scene.plot.rowOf(event)];
+  const x = scene.plot.xOf(event);
+  const row = scene.plot.rowOf(event);
   const inBands = [...scene.bands, ...scene.held, ...scene.outages]
     .filter(({ top, bottom }) => row && top <= row.y && row.y <= bottom)
     .filter(({ left }) => Math.abs(left - x) <= SAME_PLACE)

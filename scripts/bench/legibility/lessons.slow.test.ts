@@ -25,7 +25,8 @@ describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
 
   test('opens with legible frames', () => {
     const run = openLesson();
-    const [frames, overview] = [layOutFrames(run, LAPTOP), layOutDiagram(run, LAPTOP)];
+    const frames = layOutFrames(run, LAPTOP);
+    const overview = layOutDiagram(run, LAPTOP);
     const required = listWitness(run.trace, run.verdicts);
     expect(frames.length).toBeGreaterThanOrEqual(3);
     expect(scoreFigure({ frames, overview, required })).toEqual([]);

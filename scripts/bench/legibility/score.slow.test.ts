@@ -109,7 +109,8 @@ describe('causes', () => {
 
   test('a waiting bar stands for the cause at its end, unless bars are not accepted', () => {
     const { until } = requests[0]!;
-    const [x, { y }] = [scene.plot.xOf(until), scene.plot.rowOf(until)!];
+    const x = scene.plot.xOf(until);
+    const { y } = scene.plot.rowOf(until)!;
     const addBar = (right: number): Diagram => {
       const waits = [{ left: right - 40, right, top: y + 4, bottom: y + 8, until, label: null }];
       return change({ arrows: hide(3).scene.arrows, waits });

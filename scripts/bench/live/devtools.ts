@@ -36,7 +36,8 @@ export async function measureFrames(page: Page, frames: number): Promise<FrameTi
     readonly traceEvents: readonly TraceEvent[];
   };
   const marks = traceEvents.filter(({ name }) => name === 'frame').sort((a, b) => a.ts - b.ts);
-  const [first, last] = [marks[0], marks.at(-1)];
+  const first = marks[0];
+  const last = marks.at(-1);
   assert(first !== undefined && last !== undefined, 'the trace has the frames');
   const own = traceEvents.filter(({ pid }) => pid === first.pid);
   const workers = own.filter(({ args }) => args?.name === 'DedicatedWorker thread');

@@ -35,7 +35,8 @@ function look([selector, pattern]: Query): Sighting {
   const element = shown[texts.findIndex((text) => new RegExp(pattern).test(text))];
   if (!element) return { texts, found: null, errors };
   const { left, top, width, height } = element.getBoundingClientRect();
-  const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
+  const x = Math.round(left + width / 2);
+  const y = Math.round(top + height / 2);
   const isClickable =
     element.contains(document.elementFromPoint(x, y)) && !element.matches(':disabled');
   return { texts, found: { x, y, isClickable }, errors };

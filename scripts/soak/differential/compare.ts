@@ -22,7 +22,8 @@ export interface Comparison {
 }
 
 const SEEDS = { withEnumeration: 5, alone: 40, asSteps: 5 };
-const [MAX_STATES, GUIDED_EFFORT] = [100_000, 0.005];
+const MAX_STATES = 100_000;
+const GUIDED_EFFORT = 0.005;
 
 export function compareProtocol(number: number, { isGuided = false } = {}): Comparison {
   const protocol = generateProtocol(number);

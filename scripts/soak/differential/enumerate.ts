@@ -22,7 +22,8 @@ interface State {
 export function enumerateViolations(protocol: RandomProtocol): Set<string> {
   const node = { value: 0, isUp: true, timers: ['go'], isOrdered: false, inbox: [] };
   const first = { nodes: [node, node], hasCrashed: false, hasDuplicated: false };
-  const [violated, seen] = [new Set<string>(), new Set([JSON.stringify(first)])];
+  const violated = new Set<string>();
+  const seen = new Set([JSON.stringify(first)]);
   for (const text of seen) {
     const state: State = JSON.parse(text);
     const values = state.nodes.map(({ value }) => value).join('');

@@ -96,7 +96,8 @@ function computeLogNearOne(x: number): Sum {
   return split(1.4426950216293335 * t, t * 1.9259629911266175e-8 - rest * LOG2_E);
 }
 
-const [LOG2_E, LN_2] = [1.4426950408889634, 0.6931471805599453];
+const LOG2_E = 1.4426950408889634;
+const LN_2 = 0.6931471805599453;
 
 const EXP_SERIES = [
   0.16666666666666602, -0.0027777777777015593, 6.613756321437934e-5, -1.6533902205465252e-6,
@@ -107,7 +108,8 @@ function raiseTwo([high, low]: Sum): number {
   const size = shorten(Math.abs(high + low));
   const exponent = size > 0.5 ? Math.sign(high + low) * Math.round(size) : 0;
   const [t, tLow] = split(high - exponent, low);
-  const [u, v] = [t * 0.6931471824645996, tLow * LN_2 + t * -1.904654299957768e-9];
+  const u = t * 0.6931471824645996;
+  const v = tLow * LN_2 + t * -1.904654299957768e-9;
   const z = u + v;
   const error = v - (z - u);
   const c = z - z * z * evaluate(EXP_SERIES, z * z);

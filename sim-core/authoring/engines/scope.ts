@@ -27,7 +27,8 @@ export interface HostScope {
 }
 
 export function createScope(hiddenNames: readonly string[]): HostScope {
-  const [hidden, global] = [Object.create(null), {}];
+  const hidden = Object.create(null);
+  const global = {};
   for (const name of hiddenNames) {
     const refuse = (): never => {
       throw new ReferenceError(`'${name}' is not defined`);

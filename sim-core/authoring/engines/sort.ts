@@ -6,7 +6,8 @@
 
 export type Comparator = (a: unknown, b: unknown) => number;
 
-const [MAX_SHORT_RANGE, MAX_DEPTH] = [6, 50];
+const MAX_SHORT_RANGE = 6;
+const MAX_DEPTH = 50;
 
 /** @param skipsSame true if a value counts as equal to itself, without a call of the comparator */
 export function sortValues(values: unknown[], compare: Comparator, skipsSame: boolean): unknown[] {
@@ -43,7 +44,8 @@ class Sorter {
   private partition(start: number, end: number): number {
     const quarter = (end - start) >> 2;
     this.swap(start, this.findMedian(start + quarter, start + 2 * quarter, start + 3 * quarter));
-    let [low, high] = [start + 1, end];
+    let low = start + 1;
+    let high = end;
     for (;;) {
       while (low < high && this.isAfter(start, low)) low++;
       while (low < --high && !this.isAfter(start, high));
@@ -84,7 +86,8 @@ class Sorter {
 
   private isAfter(first: number, second: number): boolean {
     const { order, values, compare } = this;
-    const [a, b] = [order[first] ?? 0, order[second] ?? 0];
+    const a = order[first] ?? 0;
+    const b = order[second] ?? 0;
     const sign =
       this.skipsSame && Object.is(values[a], values[b]) ? 0 : +compare(values[a], values[b]);
     return sign ? sign > 0 : a > b;

@@ -11,7 +11,8 @@ import { FIELDS, integer, LINE, list, matching, object, TITLE, type Schema } fro
 const MAX_VARIANTS = 256;
 
 const TEXT = matching(/^[^\p{Cc}\p{Cs}]+$/u, MAX_PROSE_LENGTH);
-const [text, title] = [z.optional(TEXT), z.optional(TITLE)];
+const text = z.optional(TEXT);
+const title = z.optional(TITLE);
 const seed = z.optional(integer(0, MAX_SEED));
 
 function createPattern(depth: number): Schema<Pattern> {

@@ -26,11 +26,13 @@ export function combineCopies(
     };
     return { copy, take, build: { ...build, ...counted } };
   };
-  const [first, second] = [count(given), count(own)];
+  const first = count(given);
+  const second = count(own);
   return {
     ...combine(first.build, second.build),
     takeChanges() {
-      const [a, b] = [first.take(), second.take()];
+      const a = first.take();
+      const b = second.take();
       calls = 0;
       return a && b && { writers: [...a.writers, ...b.writers], holder: a.holder ?? b.holder };
     },

@@ -64,7 +64,8 @@ function unpackList(list: readonly Json[]): unknown[] {
 
 /** @param tag the first key that starts with `$` */
 function unpackTagged(value: Fields, tag: string): unknown {
-  const [content, id] = [value[tag], value[CLASS]];
+  const content = value[tag];
+  const id = value[CLASS];
   if (LITERAL in value)
     return typeof id === 'string' ? classes.table.getFunction(id) : parseLiteral(String(content));
   if (id === undefined && Array.isArray(content)) {
@@ -259,7 +260,8 @@ function compare(a: Json, b: Json): number {
   if (typeof a === 'number' && typeof b === 'number') return a - b;
   if (typeof a === 'string' && typeof b === 'string') return compareNames(a, b);
   if (!Array.isArray(a) || !Array.isArray(b)) {
-    const [x, y] = [toNumeric(a), toNumeric(b)];
+    const x = toNumeric(a);
+    const y = toNumeric(b);
     const byValue = x !== null && y !== null ? Number(x > y) - Number(x < y) : 0;
     return byValue || getRank(a) - getRank(b) || compareNames(canonical(a), canonical(b));
   }

@@ -10,7 +10,8 @@ const call = (date: object, name: string, ...args: unknown[]): unknown =>
 test('a date agrees with the host’s date in UTC', () => {
   const spread = Array.from({ length: 200 }, (_, n) => (n - 100) * Math.abs(n - 100) ** 3 * 8.6e7);
   for (const time of [...spread, -1, 951_782_400_000, 4_107_542_399_999, 8.64e15, 9e15, NaN]) {
-    const [ours, host] = [new UtcDate(time), new Date(time)];
+    const ours = new UtcDate(time);
+    const host = new Date(time);
     const names = [...READERS, ...PARTS.map((part) => `getUTC${part}`)];
     expect(names.map((name) => call(ours, name))).toEqual(names.map((name) => call(host, name)));
     const set = (date: object) => PARTS.map((part) => call(date, `setUTC${part}`, 70, -3));

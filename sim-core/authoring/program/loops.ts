@@ -96,7 +96,8 @@ function isMethodCall(code: Tokens, index: number): boolean {
 /** Any function that the code calls by its name, or passes `me` to, may send or write. */
 function callsHelper(code: Tokens): boolean {
   return code.some((token, index) => {
-    const [before, after] = [code[index - 1], code[index + 1]];
+    const before = code[index - 1];
+    const after = code[index + 1];
     if (before === '.') return false;
     return after === '(' ? !NOT_CALLED.test(token) : token === 'me' && after !== '.';
   });

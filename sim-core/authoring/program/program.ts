@@ -87,7 +87,8 @@ export interface KeptChanges {
 export const MAX_WRITERS = 50;
 
 /** The input types for a node's start and restart. No message type begins with `$`. */
-export const [START, RESTART] = ['$start', '$restart'];
+export const START = '$start';
+export const RESTART = '$restart';
 
 /**
  * The input type that changes nothing. Its reply has the line in which the script waits, or the
@@ -95,8 +96,10 @@ export const [START, RESTART] = ['$start', '$restart'];
  */
 export const PROBE = '$probe';
 
-/** The context fields that are not the user's: one that a crash erases, and one that it keeps. */
-export const [RUNTIME_FIELD, GHOST_FIELD] = ['$runtime', '$ghost'] as const;
+/** A context field that is not the user's, and that a crash erases. */
+export const RUNTIME_FIELD = '$runtime';
+/** A context field that is not the user's, and that a crash keeps. */
+export const GHOST_FIELD = '$ghost';
 
 /** True if `sim.byzantine` has made this node a traitor. */
 export function isTraitor({ fields }: NodeView): boolean {
@@ -104,7 +107,8 @@ export function isTraitor({ fields }: NodeView): boolean {
 }
 
 /** The timers of a script. Those of a served request have its name as their key. */
-export const [SLEEP_TIMER, WAIT_TIMER] = ['sleep', 'wait timeout'];
+export const SLEEP_TIMER = 'sleep';
+export const WAIT_TIMER = 'wait timeout';
 
 export interface StepRequest {
   readonly node: string;

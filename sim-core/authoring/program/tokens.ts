@@ -19,7 +19,9 @@ export function tokenize(text: string): string[] {
 /** Splits the tokens from `start` at their commas, up to the bracket that closes the list. */
 export function readList(tokens: Tokens, start: number): Tokens[] {
   const items: Tokens[] = [];
-  let [depth, from, index] = [0, start, start];
+  let depth = 0;
+  let from = start;
+  let index = start;
   for (; index < tokens.length; index++) {
     const token = tokens[index] ?? '';
     if (OPENING.has(token)) depth++;
@@ -31,7 +33,8 @@ export function readList(tokens: Tokens, start: number): Tokens[] {
   return [...items, tokens.slice(from, index)];
 }
 
-const [OPENING, CLOSING] = [new Set('([{'), new Set(')]}')];
+const OPENING = new Set('([{');
+const CLOSING = new Set(')]}');
 
 /** Returns the texts of a string or of an array of strings, or null if the code computes them. */
 export function readTexts(expression: Tokens = []): string[] | null {

@@ -123,6 +123,7 @@ function report(step: ActorStep, name: string, kind: OutcomeKind, given: unknown
   const { self, act, courier } = step;
   const value = courier.pack(given, `${name}.${kind}`, true);
   if (kind !== 'event') return act({ does: ACTIONS[kind], value });
-  const [to, event] = [getParent(self), { type: getName(given), $event: value }];
+  const to = getParent(self);
+  const event = { type: getName(given), $event: value };
   act({ does: 'send', to, isChild: false, event, delay: null });
 }

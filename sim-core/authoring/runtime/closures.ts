@@ -13,7 +13,8 @@ export type ClosureReader = (
 ) => ReadonlyMap<string, unknown> | null;
 
 /** These limits keep the walk out of the depths of a package. */
-const [MAX_FUNCTIONS, MAX_OBJECTS] = [40, 1000];
+const MAX_FUNCTIONS = 40;
+const MAX_OBJECTS = 1000;
 
 export class Closures {
   /** One assignment for each helper and each table that the functions reach. */
@@ -122,7 +123,8 @@ export function readField(object: object, key: string): unknown {
 
 /** True if the name or the pattern that starts here may be declared or assigned. */
 function mayDeclare(tokens: Tokens, start: number, end = start): boolean {
-  const [before = '', after] = [tokens[start - 1], tokens.slice(end + 1, end + 3).join(' ')];
+  const before = tokens[start - 1] ?? '';
+  const after = tokens.slice(end + 1, end + 3).join(' ');
   if (/^(?:const|let|var|function|class)$/.test(before) || /^=(?! =)/.test(after)) return true;
   if (before === ',' && after.startsWith(';')) return true;
   if (!'([{,:.'.includes(before) || /^[.([]/.test(after)) return false;

@@ -25,7 +25,8 @@ export const CONSOLE: Readonly<Record<string, (...values: unknown[]) => void>> =
     if (!condition) logAfter('Assertion failed', values);
   },
   count(label = 'default') {
-    const [counts, name] = [getCounts(), String(label)];
+    const counts = getCounts();
+    const name = String(label);
     counts.set(name, (counts.get(name) ?? 0) + 1);
     logAfter(name, [counts.get(name)]);
   },

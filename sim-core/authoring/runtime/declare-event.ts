@@ -80,7 +80,8 @@ export function toPattern(given: unknown, what: string, depth = 1): Pattern {
 function addName(base: Pattern, key: string, given: unknown): Pattern {
   if (given === true) return base;
   if (key === 'crash' || key === 'restart') return { ...base, node: toNode(given) };
-  const [name, field] = [toTitle(given, `“${key}”`), NAME_FIELDS[key]];
+  const name = toTitle(given, `“${key}”`);
+  const field = NAME_FIELDS[key];
   if (key === 'draw' && !SHAPES.includes(name)) {
     throw new UsageError(`There is no drawing “${name}”. ${suggestName(name, SHAPES)}`);
   }

@@ -95,7 +95,8 @@ function createSource(
   { hasOldRules, texts }: Definition,
 ): MachineSource {
   const toInput = (name: string): unknown => {
-    const [{ input }, node] = [options, identifyNode(name, nodes)];
+    const { input } = options;
+    const node = identifyNode(name, nodes);
     return typeof input === 'function' ? input(node) : (input ?? node);
   };
   return {

@@ -234,7 +234,8 @@ function describeTransition(scope: Scope, given: unknown, place: string): Transi
   const { source, chart } = scope;
   const { target, reenter, guard, actions }: Options =
     typeof given === 'object' ? { ...given } : { target: given };
-  const [name, named] = [getName(guard), chart.machine.implementations.guards];
+  const name = getName(guard);
+  const named = chart.machine.implementations.guards;
   if (name !== '' && !Object.hasOwn(named, name)) {
     const hint = suggestName(name, Object.keys(named));
     const advice = `To add it, pass machine.provide({ guards: { ${name}: () => true } }).`;
@@ -274,7 +275,8 @@ function describeActions(scope: Scope, actions: unknown, place: string): Functio
 }
 
 function describeParams({ source, chart }: Scope, ignored: unknown): FunctionDeclaration[] {
-  const [code, name] = [findParams(source, ignored), getName(ignored)];
+  const code = findParams(source, ignored);
+  const name = getName(ignored);
   if (code === null) return [];
   const index = addFunction(source, { kind: 'params', chart, code, name });
   return [{ index, name, does: 'skip' }];

@@ -215,7 +215,8 @@ function markTests(code: string): string {
  * list before `.filter(Boolean)`.
  */
 function readBrackets(code: string): string {
-  const [outer, moved]: [string[], string[]] = [[], []];
+  const outer: string[] = [];
+  const moved: string[] = [];
   let text = '';
   for (const { 0: part, index } of code.matchAll(/[()[\]]|[^()[\]]+/g)) {
     if (part === '(' || part === '[') {
@@ -254,10 +255,8 @@ function findUses(code: string, text: string, field: string): Use[] {
   const operand = String.raw`(?:([\w$]+)(?:\??\.|\[['"]))*${escapeName(field)}(?:['"]\])?`;
   const uses = new RegExp(String.raw`(?<![\w$.'"])${operand}(?![\w$])`, 'g');
   return [...text.matchAll(uses)].map(({ index, 0: use, 1: holder = '' }) => {
-    const [before, after] = [
-      text.slice(Math.max(0, index - 60), index),
-      text.slice(index + use.length),
-    ];
+    const before = text.slice(Math.max(0, index - 60), index);
+    const after = text.slice(index + use.length);
     const variable = findVariable(before, after);
     const isRenamed =
       variable !== undefined && variable !== field && isVariableTested(text, variable);

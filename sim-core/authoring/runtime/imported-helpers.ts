@@ -8,7 +8,8 @@ import { listNested } from './nested-fields.ts';
 import { API_OBJECTS } from './snapshot.ts';
 
 /** For each function. These limits keep the walk out of the depths of a package. */
-const [MAX_LENGTH, MAX_VALUES] = [8000, 500];
+const MAX_LENGTH = 8000;
+const MAX_VALUES = 500;
 
 /** A function without a call has no helper. */
 const CALL = /[\w$)\].]\s*\(/;
@@ -49,7 +50,8 @@ function findHelpers(code: object, read: ClosureReader): Found {
   const definitions: string[] = [];
   const queue: Reached[] = [{ name: isClass(code) ? 'class' : '', value: code, words: new Set() }];
   const seen = new Set<unknown>();
-  let [length, isComplete] = [0, true];
+  let length = 0;
+  let isComplete = true;
   // The loop also reaches the values that it adds.
   for (const [index, reached] of queue.entries()) {
     const { name, value, owner } = reached;

@@ -28,7 +28,8 @@ export function createContexts(
   source: MachineSource,
   { machine }: Chart,
 ): InitialContexts {
-  const [{ context = {} }, sources] = [machine.config, guards.machine];
+  const { context = {} } = machine.config;
+  const sources = guards.machine;
   let isVarying = false;
   const watch = (read: () => number) => (): number => ((isVarying = true), read());
   guards.machine = {

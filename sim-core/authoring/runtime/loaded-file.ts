@@ -42,7 +42,9 @@ export class LoadedFile {
   private isStale = false;
 
   constructor(instance: Instance, hasPackages: boolean, reload: () => Result<Instance>) {
-    [this.instance, this.hasPackages, this.reload] = [instance, hasPackages, reload];
+    this.instance = instance;
+    this.hasPackages = hasPackages;
+    this.reload = reload;
   }
 
   /** Returns a caller that undoes nothing. A sandbox has copied its whole memory for it. */
@@ -61,7 +63,8 @@ export class LoadedFile {
   call<Reply>(call: Call<Reply>): CheckedReply<Reply> {
     if (this.isStale) this.instance = this.load();
     const { instance } = this;
-    [classes.table, guards.packages] = [instance.table, instance.packages];
+    classes.table = instance.table;
+    guards.packages = instance.packages;
     const result: CheckedReply<Reply> =
       this.hasPackages && call.kind !== 'a claim'
         ? callTwice(

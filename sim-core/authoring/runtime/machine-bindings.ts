@@ -52,7 +52,8 @@ function toRequestBinding(name: string, options: Options): RequestBinding {
   const { to, request = name, reply = 'done', errors = 'error', events = [], output } = options;
   const types = (given: unknown, kind: OutcomeKind) =>
     toList(given).map((type) => [toEventType(type), kind] as const);
-  const [done, failed] = [types(reply, 'result'), types(errors, 'error')];
+  const done = types(reply, 'result');
+  const failed = types(errors, 'error');
   // A type that the user lists wins over a default.
   const ended = options['reply'] === undefined ? [...done, ...failed] : [...failed, ...done];
   return {

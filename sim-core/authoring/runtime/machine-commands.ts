@@ -64,7 +64,8 @@ export function listRoutes({ charts }: MachineSource, own: Chart): MachineDeclar
   const visit = (chart: Chart, prefixes: string, path: string, above: readonly Chart[]): void => {
     for (const { prefix, id, child } of chart.machines) {
       if (++visits > MAX_CHILDREN) throw new UsageError(TOO_MANY_CHILDREN);
-      const [inner, innerPath] = [getItem(charts, child + 1), nameChild(path, id)];
+      const inner = getItem(charts, child + 1);
+      const innerPath = nameChild(path, id);
       if (above.includes(inner)) continue;
       for (const type of inner.events) {
         const name = `${prefixes}${prefix}/${type}`;

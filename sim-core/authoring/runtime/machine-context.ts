@@ -77,7 +77,8 @@ const SHARED_CONTEXT =
 export function protectLiteral<Value>({ machine }: Chart, given: object, code: () => Value): Value {
   const literal: unknown = machine.config.context;
   if (!isReference(literal) || typeof literal === 'function') return code();
-  const [before, initial] = [listEntries(given), listEntries(literal)];
+  const before = listEntries(given);
+  const initial = listEntries(literal);
   const isInitial = ([key, value]: Entry, index: number): boolean => {
     const [field, first] = initial[index] ?? [];
     return key === field && (Object.is(value, first) || (isReference(value) && isReference(first)));

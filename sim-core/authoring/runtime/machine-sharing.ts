@@ -48,7 +48,8 @@ export class Sharing {
    */
   unpack(packed: Json, prepare = (value: unknown) => value): unknown {
     if (!isObject(packed) || !(VALUE_FIELD in packed)) return unpack(packed);
-    const [exact, { keeper }] = [packed[EXACT_FIELD], current];
+    const exact = packed[EXACT_FIELD];
+    const { keeper } = current;
     const isExact = exact !== undefined && keeper !== null;
     const value = isExact ? keeper.restoreValue(exact) : unpack(packed[VALUE_FIELD] ?? null);
     return this.join(prepare(value), packed);
@@ -61,7 +62,8 @@ export class Sharing {
     const listed = listObjects(value);
     const originals = new Map<unknown, object>();
     for (const [index, label] of links) {
-      const [copy, known] = [listed[index], this.objects.get(label)];
+      const copy = listed[index];
+      const known = this.objects.get(label);
       if (copy && known) originals.set(copy, known);
       else if (copy) this.setLabel(copy, label);
     }
@@ -103,7 +105,8 @@ export class Sharing {
       .filter(([object, entries]) => !ignoreReads(() => hasEntries(object, entries)))
       .map(([object]) => object);
     const touched = changed.flatMap((object) => this.labels.get(object) ?? []);
-    const [own, ofEvent] = [listObjects(context), listObjects(event)];
+    const own = listObjects(context);
+    const ofEvent = listObjects(event);
     const firstNew = this.nextLabel;
     const seen = new Set<object>();
     const held = [own, ofEvent, ...this.parcels.map(({ value }) => listObjects(value))];

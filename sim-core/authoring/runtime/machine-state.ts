@@ -48,7 +48,8 @@ const guardState = createFieldGuard('The state', {
 });
 
 export function toMachineState(node: NodeReading, actor: ActorReading): object {
-  const [{ see }, value] = [node, unpack(actor.value)];
+  const { see } = node;
+  const value = unpack(actor.value);
   const state = { value, context: actor.context, [SOURCE]: [node, actor] };
   // An accessor makes an object slow, so only an explanation gets one.
   if (see && !actor.name.includes('/'))
@@ -62,7 +63,8 @@ function readChildren(node: NodeReading, parent: ActorReading): object {
   see?.('$children');
   const states: Record<string, object | undefined> = {};
   for (const { prefix, id, child } of parent.chart.machines) {
-    const [name, chart] = [nameChild(parent.name, id), getItem(machine.charts, child + 1)];
+    const name = nameChild(parent.name, id);
+    const chart = getItem(machine.charts, child + 1);
     const { value, context = null } = getFields(children[name] ?? null);
     const read = () =>
       getContextGuard(machine, chart)(getSharing(node).join(unpackContext(context), context));

@@ -85,7 +85,8 @@ export function receiveMessage(activation: Activation, input: Input): MessageDat
       past: mergeClocks(activation.ghost?.past ?? {}, past),
     };
   }
-  const [body, exact] = [toBody(input), input[EXACT_FIELD]];
+  const body = toBody(input);
+  const exact = input[EXACT_FIELD];
   const message = request === '' ? { type, from, body } : { type, from, body, callId: request };
   return exact === undefined ? message : { ...message, [EXACT_FIELD]: exact };
 }

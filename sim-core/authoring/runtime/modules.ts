@@ -84,7 +84,8 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
   } catch (error) {
     throw guards.machine ? blameMachine(error) : error;
   } finally {
-    [guards.machine, standIns.isLoading] = [null, false];
+    guards.machine = null;
+    standIns.isLoading = false;
   }
   return root;
 }

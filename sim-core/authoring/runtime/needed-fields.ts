@@ -122,7 +122,8 @@ export class NeededFields {
     const { chain, field } = splitPath(path);
     const holder = chain.slice(chain.lastIndexOf('.') + 1);
     const { code, whole } = this;
-    const [name, owner] = [escapeName(field), escapeName(holder)];
+    const name = escapeName(field);
+    const owner = escapeName(holder);
     const has = (pattern: string): boolean => new RegExp(pattern).test(whole);
     if (isTestedByCallee(whole, this.helpers, field)) return false;
     if (has(String.raw`\b${owner}(?:\??\.|\[['"])${name}(?![\w$])`))

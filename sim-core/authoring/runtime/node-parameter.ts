@@ -24,7 +24,8 @@ function isConfined(parameter: Tokens, code: Tokens, search: Search): boolean {
   if (parameter.length !== 1) return false;
   return code.every((token, index) => {
     if (token !== name) return true;
-    const [before, after] = [code[index - 1], code[index + 1]];
+    const before = code[index - 1];
+    const after = code[index + 1];
     if (before === '.' || after === '.' || after === '=>') return true;
     if (after === ':' && (before === '{' || before === ',')) return true;
     return isParameter(code, index) || isPassedToHelper(code, index, search);

@@ -156,7 +156,8 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
   mark(givenLabel: unknown, given: unknown = null): void {
     const activation = this.#activation;
     if (!activation.mayAct) return;
-    const [label, data] = [toTitle(givenLabel, 'The label of a mark'), pack(given, 'data')];
+    const label = toTitle(givenLabel, 'The label of a mark');
+    const data = pack(given, 'data');
     const before = activation.ghost?.past ?? {};
     const past = { ...before, [this.name]: (before[this.name] ?? 0) + 1 };
     activation.ghost = { ...activation.ghost, past };
@@ -166,7 +167,8 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
 
   record(givenLabel: unknown, given: unknown = null): void {
     if (!this.#activation.mayAct) return;
-    const [label, data] = [toTitle(givenLabel, 'The label of a record'), pack(given, 'data')];
+    const label = toTitle(givenLabel, 'The label of a record');
+    const data = pack(given, 'data');
     const fact = { label, data, past: {}, ...keepForHistory(this.#activation, given) };
     this.#activation.emit({ type: 'fact', params: [{ fact: 'marked', ...fact }] });
   }

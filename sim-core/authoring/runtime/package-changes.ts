@@ -21,7 +21,8 @@ export class PackageChanges {
 
   take(): KeptChanges {
     const changes = { writers: this.writers, holder: this.held.findHolder() };
-    [this.writers, this.calls] = [[], 0];
+    this.writers = [];
+    this.calls = 0;
     return changes;
   }
 

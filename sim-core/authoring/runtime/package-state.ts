@@ -164,7 +164,8 @@ export class PackageState {
     const undos = new Map<unknown, () => unknown>();
     const remember = (key: unknown): void => {
       if (undos.has(key)) return;
-      const [value, isPresent] = [call(get, key), call(has, key)];
+      const value = call(get, key);
+      const isPresent = call(has, key);
       undos.set(key, () => (isPresent ? call(set, key, value) : call(remove, key)));
     };
     const watch = (name: string, before: (key: unknown) => void): void => {
@@ -188,7 +189,8 @@ function readField(object: object, key: string | symbol): Field {
 function recordFields(object: object): Part {
   const fields = Reflect.ownKeys(object).map((key) => readField(object, key));
   const keys = fields.map(([key]) => key);
-  const [isExtensible, prototype] = [Object.isExtensible(object), Object.getPrototypeOf(object)];
+  const isExtensible = Object.isExtensible(object);
+  const prototype = Object.getPrototypeOf(object);
   // A proxy may give another value than its descriptor has.
   const values = fields.map(([key, field]) => field.get ?? Reflect.get(object, key));
   const isSame = (): boolean => {

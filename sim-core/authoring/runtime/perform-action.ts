@@ -165,7 +165,8 @@ export class Performer {
   }
 
   private performBuiltIn(invoked: Invoked, place: string): void {
-    const [{ activation, args }, { action, params }] = [this, invoked];
+    const { activation, args } = this;
+    const { action, params } = invoked;
     switch (action.type) {
       case 'xstate.assign':
         return this.assign(action.assignment, params);
@@ -230,7 +231,8 @@ export class Performer {
     to: unknown,
     isDelayed: boolean,
   ): { to: string; isChild: boolean } | null {
-    const [{ self }, { source, chart, request }] = [this, this.site];
+    const { self } = this;
+    const { source, chart, request } = this.site;
     if (typeof to !== 'string') return null;
     if (to === '#_internal') return { to: self, isChild: false };
     if (to === '#_parent') {

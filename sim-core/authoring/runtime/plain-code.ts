@@ -47,7 +47,8 @@ function listAdded(tokens: Tokens, index: number): Span[] {
 /** A function's body is in a `try` that counts the depth of calls. */
 function listTry(tokens: Tokens, start: number): Span[] {
   const opening = tokens.indexOf('try', start) + 1;
-  const [first, closing] = [tokens.indexOf(';', opening) + 1, findClosing(tokens, opening)];
+  const first = tokens.indexOf(';', opening) + 1;
+  const closing = findClosing(tokens, opening);
   const isArrow = tokens[start - 2] === '=>' && tokens[first] === 'return';
   const extra = isArrow && findEnd(tokens, first) === closing ? 1 : 0;
   return [

@@ -41,7 +41,8 @@ it('draws from the seed in a step that lists only other choices', () => {
 it('proves a claim, and a random timeout adds no state', () => {
   const search = (time) =>
     load(`me.setTimer('t', ${time})`, 'true', `a.onTimer('t', () => {});`).search();
-  const [random, chosen] = [search('me.random(1, 10)'), search('me.choose([1, 2])')];
+  const random = search('me.random(1, 10)');
+  const chosen = search('me.choose([1, 2])');
   expect(random.findings[1]).toEqual({ claim: 'claim', outcome: 'holds' });
   expect(random.states).toBe(chosen.states);
 });

@@ -48,7 +48,8 @@ export function findPosition(entry: unknown): Position | undefined {
 }
 
 function isBefore(a: unknown, b: unknown, usage: string): boolean {
-  const [first, second] = [findPosition(a), findPosition(b)];
+  const first = findPosition(a);
+  const second = findPosition(b);
   if (!first || !second) throw new UsageError(usage);
   const isSame = first.node === second.node && first.index === second.index;
   return !isSame && first.number <= (second.past[first.node] ?? 0);

@@ -72,9 +72,11 @@ function followName(tokens: Tokens, index: number, flow: Flow): void {
 
 /** Follows a reference into a helper, into a collection, or from a list into a callback. */
 function followCall(tokens: Tokens, index: number, flow: Flow): void {
-  const [name = '', args] = [tokens[index], readList(tokens, index + 2)];
+  const name = tokens[index] ?? '';
+  const args = readList(tokens, index + 2);
   if (tokens[index - 1] === '.') {
-    const [list = '', [first = []]] = [tokens[index - 2], args];
+    const list = tokens[index - 2] ?? '';
+    const [first = []] = args;
     if (/^(?:push|add|set)$/.test(name) && args.some((one) => givesReference(one, flow)))
       flow.fields.add(list);
     if (first.includes('=>') && (flow.fields.has(list) || flow.variables.has(list)))

@@ -152,7 +152,8 @@ class Round {
   /** Returns null if the function returns, or if it needs a value from the kernel. */
   run(): ScriptState | 'refused' | null {
     const { activation } = this;
-    const [{ role }, { command, request }] = [activation.site, this.saved];
+    const { role } = activation.site;
+    const { command, request } = this.saved;
     activation.journal = this.journal;
     activation.isLive = this.wake === null;
     activation.replyTarget = request?.message ?? null;
@@ -169,7 +170,10 @@ class Round {
       if (!activation.isLive) throw createDivergence();
       this.keepState();
     }
-    if (activation.stopped === 'waiting') [activation.stopped, guards.iterations] = [null, 0];
+    if (activation.stopped === 'waiting') {
+      activation.stopped = null;
+      guards.iterations = 0;
+    }
     activation.journal = null;
     activation.isLive = true;
     return this.result;

@@ -42,7 +42,8 @@ export class Server {
   }
 
   get hasChanged(): boolean {
-    const [before = [], after] = [this.saved.mailbox, this.activation.mailbox ?? []];
+    const before = this.saved.mailbox ?? [];
+    const after = this.activation.mailbox ?? [];
     return this.hasMoved || (before !== after && before.length + after.length > 0);
   }
 

@@ -109,7 +109,8 @@ export class Snapshot {
       const current = Reflect.ownKeys(object);
       if (current.length !== keys.length) return false;
       for (let index = 0; index < keys.length; index++) {
-        const [key = '', value] = [current[index], values[index]];
+        const key = current[index] ?? '';
+        const value = values[index];
         if (key !== keys[index] || (value !== UNREAD && !Object.is(fields[key], value)))
           return false;
       }

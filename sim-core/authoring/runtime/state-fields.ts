@@ -44,7 +44,8 @@ export function packState(role: RoleDefinition, state: unknown, before: Fields):
   for (const field in state) if (!Object.hasOwn(role.state, field)) refuseField(role, field);
   let packed: Record<string, Json> | null = null;
   for (const field in role.state) {
-    const [value, old] = [Reflect.get(state, field), before[field]];
+    const value = Reflect.get(state, field);
+    const old = before[field];
     if (value === old && old !== undefined) continue;
     const next = pack(value, `${role.machine ? 'context' : 'me.state'}.${field}`, old);
     if (next !== old) (packed ??= { ...before })[field] = next;
@@ -65,7 +66,8 @@ function packTaggedState(role: RoleDefinition, state: object, before: Fields): F
   }
   let packed: Record<string, Json> | null = null;
   for (const key in role.state) {
-    const [own, old] = [whole[key], before[key]];
+    const own = whole[key];
+    const old = before[key];
     const next = own === undefined ? pack(readField(state, key), name, old) : own;
     if (next !== old) (packed ??= { ...before })[key] = next;
   }

@@ -121,7 +121,8 @@ function startQueued(activation: Activation, progress: Progress): Progress {
   if (!command || progress.script || activation.stopped !== null) return progress;
   const line = activation.site.role.commands.get(command.name)?.line;
   activation.line ||= line ?? 0;
-  const [script, rest = []] = [startCommand(activation, command), progress.queue?.slice(1)];
+  const script = startCommand(activation, command);
+  const rest = progress.queue?.slice(1) ?? [];
   return startQueued(activation, { script, queue: rest.length > 0 ? rest : undefined });
 }
 
@@ -140,7 +141,8 @@ function dispatch(
     activation.line = hooks.get('script')?.line ?? activation.line;
     return hooks.has('script') ? startScript(activation) : null;
   }
-  const [handler, key] = [timers.get(input.type), input['key']];
+  const handler = timers.get(input.type);
+  const key = input['key'];
   const wake = input.type === PROBE ? 'changed' : 'timer';
   if (handler) callHandler(activation, handler, [key]);
   else if (activation.server && key) activation.server.resume(String(key), wake);

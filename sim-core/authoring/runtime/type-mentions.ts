@@ -129,7 +129,8 @@ function isComparedAt(tokens: Tokens, at: number): boolean {
 
 /** Returns the literal types of sends, and the code without those and without compared texts. */
 function splitSends(tokens: Tokens): { sent: string[]; rest: Tokens } {
-  const [sent, omitted] = [[] as string[], new Set<number>()];
+  const sent = [] as string[];
+  const omitted = new Set<number>();
   const ownMethods = tokens.filter((token, at) => SENDS.has(token) && isFunctionAt(tokens, at));
   for (const [index, token] of tokens.entries()) {
     const isMethod = tokens[index - 1] === '.' && tokens[index + 1] === '(';

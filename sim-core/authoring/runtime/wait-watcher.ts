@@ -88,7 +88,8 @@ export class WaitWatcher {
   beginIteration(loop: number, kind: LoopKind): void {
     const before = this.loops.get(loop);
     if (this.isAhead) return before && this.activation.stop('waiting');
-    const [received, sent] = [this.received, this.sent.length];
+    const received = this.received;
+    const sent = this.sent.length;
     const unanswered = this.sent.slice(this.answered);
     const asked = received > 0 ? unanswered.map(({ to }) => to) : this.addStart(unanswered);
     this.loops.set(loop, { kind, asked: before?.asked ?? asked, received, sent });
@@ -129,7 +130,8 @@ export class WaitWatcher {
       this.awaited = types;
       this.addUnguardedLoops(types);
     }
-    const [[type], request] = [types, this.requests.at(-1)];
+    const [type] = types;
+    const request = this.requests.at(-1);
     if (!request || this.waitsAhead === MAX_WAITS_AHEAD) this.activation.stop('waiting');
     this.waitsAhead++;
     if (type !== undefined || condition) this.inputsAhead++;

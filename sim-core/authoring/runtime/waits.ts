@@ -194,7 +194,9 @@ function isType(text: string): boolean {
 
 /** Returns one list for a wait at this token, or null in its place if the list is computed. */
 function readReceived(tokens: Tokens, index: number): (string[] | null)[] {
-  const [before, token = '', after] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+  const before = tokens[index - 1];
+  const token = tokens[index] ?? '';
+  const after = tokens[index + 1];
   // A division that was taken for a regular expression can hide a wait in one token.
   if (/\.(?:receive|gather)\(/.test(token)) return [null];
   const name = toText(token) ?? token;
@@ -220,7 +222,9 @@ function readConstant([bracket, id = '']: Tokens = []): string[] | null {
 }
 
 function readReplies(tokens: Tokens, index: number): (string[] | null)[] {
-  const [before, token, after] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+  const before = tokens[index - 1];
+  const token = tokens[index];
+  const after = tokens[index + 1];
   if (token === 'reply' && after === '=')
     return [readTexts(tokens.slice(index + 2, index + 3)) ?? []];
   if ((token !== 'call' && token !== 'callMany') || before !== '.' || after !== '(') return [];

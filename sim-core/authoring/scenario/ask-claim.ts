@@ -36,7 +36,8 @@ export interface Answer {
 export function askClaim(claim: UserClaim, subject: Subject, explains = false): Answer {
   const { system, history, change } = subject;
   const reads: number[] = [];
-  let [readsMessages, readsTime] = [false, false];
+  let readsMessages = false;
+  let readsTime = false;
   const note = (index: number): void => void (reads.includes(index) || reads.push(index));
   const source = {
     getNode(name: string): NodeView {

@@ -122,8 +122,10 @@ function addTeaching(
   getBuild: BuildSource,
   findKey?: KeyFinder,
 ): Pick<Scenario, 'lesson' | 'question'> {
-  const [described, asked] = [addTexts(bare, built), listAsked(built)];
-  const [declared, first] = [findDeclaredLesson(built), described.variants[0]];
+  const described = addTexts(bare, built);
+  const asked = listAsked(built);
+  const declared = findDeclaredLesson(built);
+  const first = described.variants[0];
   if (!first || (asked.length === 0 && !declared)) return { lesson: described };
   const seed = chooseSeed(described, getBuild(first.id, {}), declared?.seed);
   if (asked.length === 0) return { lesson: { ...described, seed } };

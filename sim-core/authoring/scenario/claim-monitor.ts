@@ -56,7 +56,8 @@ export class ClaimMonitor implements Monitor {
     let isStale = last === null || last.answer.readsMessages || last.answer.readsTime;
     let hasStarted = true;
     for (let index = 0; index < this.changes.length; index++) {
-      const [view, changes = []] = [system.getNode(index), this.changes[index]];
+      const view = system.getNode(index);
+      const changes = this.changes[index] ?? [];
       const before = changes.at(-1)?.view;
       hasStarted &&= view.status !== 'not started';
       if (view === before) continue;

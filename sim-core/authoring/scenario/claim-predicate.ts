@@ -67,12 +67,14 @@ export function createStateTest(
     if (answer.readsMessages) onReadsMessages();
     if (answer.readsMessages) return result;
     if (++size % MAX_CACHED === 0) root.clear();
-    let [level, key]: [Branch['next'], unknown] = [root, null];
+    let level: Branch['next'] = root;
+    let key: unknown = null;
     for (const read of answer.reads) {
       const existing = level.get(key);
       const branch = isBranch(existing) ? existing : { read, next: new Map() };
       level.set(key, branch);
-      [level, key] = [branch.next, getKey(system, memory, read)];
+      level = branch.next;
+      key = getKey(system, memory, read);
     }
     level.set(key, result);
     return result;

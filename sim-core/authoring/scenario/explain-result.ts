@@ -173,7 +173,8 @@ function describeField(claim: UserClaim, run: RunSoFar, node: string, field: str
 
 /** A quick test for a long run, most of whose steps leave the field alone. */
 function hasSameField({ fields }: NodeView, other: NodeView | undefined, field: string): boolean {
-  const [own, theirs] = [fields[field], other?.fields[field]];
+  const own = fields[field];
+  const theirs = other?.fields[field];
   if (own === undefined || own !== theirs) return false;
   return typeof own !== 'object' || fields[EXACT_FIELD] === other?.fields[EXACT_FIELD];
 }

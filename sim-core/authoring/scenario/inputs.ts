@@ -42,7 +42,8 @@ const BRANCHES = new Set(['if', 'switch', 'for', 'while', 'try', '?', '&&', '||'
 function canAffect(handler: Tokens, fields: readonly string[] | null): boolean {
   const arrow = handler.indexOf('=>');
   if (arrow !== 1 && (arrow < 0 || handler[0] !== '(')) return true;
-  const [me = '', body] = [handler[arrow === 1 ? 0 : 1], handler.slice(arrow + 1)];
+  const me = handler[arrow === 1 ? 0 : 1] ?? '';
+  const body = handler.slice(arrow + 1);
   if (me === ')') return false;
   if (!/^[\p{L}_$]/u.test(me)) return true;
   const decides = body.some((token) => BRANCHES.has(token));

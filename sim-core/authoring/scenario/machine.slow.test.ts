@@ -317,7 +317,8 @@ test.each([
 });
 
 test('a message to a machine cannot have a field “type”', () => {
-  const [code, error] = [`me.send(m, 'go', { type: 'a' })`, /Line 4: .* has its own “type”/];
+  const code = `me.send(m, 'go', { type: 'a' })`;
+  const error = /Line 4: .* has its own “type”/;
   const source = write('{ on: { go: {} } }', '', `sim.role('c').onStart((me) => ${code});`);
   expect(record(load(source)).verdicts[0]?.sentence).toMatch(error);
 });
@@ -351,7 +352,8 @@ describe('the election example', () => {
   });
 
   test('is symmetric, although each context has its node’s name and peers', () => {
-    const [reduced, full] = [search(scenario), search(scenario, 'main', false)];
+    const reduced = search(scenario);
+    const full = search(scenario, 'main', false);
     expect(reduced.states).toBeLessThan(0.51 * full.states);
   });
 

@@ -47,7 +47,8 @@ export function createUserMachine(
     return takeStep(system, before, work);
   };
   machine.getInitialSnapshot = (scope, input) => {
-    const [context, $answers] = [restore(input), input?.$answers];
+    const context = restore(input);
+    const $answers = input?.$answers;
     const start = { type: START, ...($answers && { $answers }) };
     const state = run(scope, context, start, (system) => system.start(input, restore));
     return state ?? machine.resolveState({ value: {}, context, status: 'stopped' });

@@ -11,7 +11,8 @@ const toBody = (drops, rest = '', claim = `linearizable('register')`) => `
     claim === 'serializable()' ? `'commit', { steps: [] }` : `'write', { value: 1 }`
   }); me.call(s, 'm', {}, { reply: 'r' }); me.ok(); });`;
 
-const [OFTEN, RARELY] = ['me.chance(0.5)', 'me.chance(0.00001)'];
+const OFTEN = 'me.chance(0.5)';
+const RARELY = 'me.chance(0.00001)';
 const CRASH = 'sim.crash(s, { at: 0, for: 50 });';
 const getRow = (protocol, ...limits) =>
   protocol.check(...limits).find(({ claim }) => claim === CALLS_RETURN);

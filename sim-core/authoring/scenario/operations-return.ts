@@ -62,7 +62,8 @@ function hasOpenOperation({ fields }: NodeView): boolean {
 function createMonitor(nodeCount: number): Monitor {
   const open: TraceEvent[] = [];
   const watcher = new RestWatcher(nodeCount);
-  let [begun, ended] = [0, 0];
+  let begun = 0;
+  let ended = 0;
   return {
     seeSystem: (_, system) => watcher.seeSystem(system),
     see(event) {

@@ -22,7 +22,8 @@ export function collectStrays(build: Build): { build: Build; describe?: () => st
   const listed = new ListedTypes(build.declaration);
   const arrived = new Map<string, Set<string>>();
   const step: Build['step'] = (request) => {
-    const [reply, { node, input }] = [build.step(request), request];
+    const reply = build.step(request);
+    const { node, input } = request;
     listed.add(node, reply.listed ?? []);
     if (input.from !== undefined && !isReplyToCall(node, input))
       arrived.set(node, (arrived.get(node) ?? new Set<string>()).add(input.type));
@@ -42,7 +43,8 @@ function createMonitor(errors: Monitor, declaration: Declaration): Monitor {
       errors.seeSystem?.(event, system);
       for (let index = 0; index < nodeCount; index++) {
         const { name, fields } = system.getNode(index);
-        const [before, after] = [runtimes.get(name) ?? null, fields[RUNTIME_FIELD] ?? null];
+        const before = runtimes.get(name) ?? null;
+        const after = fields[RUNTIME_FIELD] ?? null;
         if (after !== before) listed.add(name, listAwaited(before, after));
         runtimes.set(name, after);
       }
@@ -95,7 +97,9 @@ function isMentioned({ mentions = [] }: RoleDeclaration, type: string): boolean 
 
 /** A wait that ends at once shows only in the mailbox, which a script drops when it ends. */
 function listAwaited(before: Json, after: Json): string[] {
-  const [waits, old, left] = [listWaits(after), listTypes(before), listTypes(after)];
+  const waits = listWaits(after);
+  const old = listTypes(before);
+  const left = listTypes(after);
   if (waits.length + left.length === 0) return [];
   const count = (types: string[], type: string) => types.filter((one) => one === type).length;
   const taken = [...new Set(old)].filter((type) => count(left, type) < count(old, type));

@@ -15,8 +15,10 @@ function load(start: string, more = '') {
     sim.always('ordered', () => !a.state.fired.startsWith('l'));`);
 }
 
-const [EARLY, LATE] = [`me.setTimer('early', 10);`, `me.setTimer('late', 1000);`];
-const [SYNC, DISK] = ['me.state.n++; me.sync();', 'sim.disk({ syncLatency: [1, 2000] })'];
+const EARLY = `me.setTimer('early', 10);`;
+const LATE = `me.setTimer('late', 1000);`;
+const SYNC = 'me.state.n++; me.sync();';
+const DISK = 'sim.disk({ syncLatency: [1, 2000] })';
 const onMessage = (code: string) => `a.on('m', (me) => { ${code} })`;
 
 describe('the timers of one step', () => {

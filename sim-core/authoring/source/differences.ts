@@ -95,7 +95,8 @@ function nameFeature(node: AnyNode, path: Path): string {
 function isDifferentInPackage(node: AnyNode, path: Path, declared: ReadonlySet<string>): boolean {
   if (node.type === 'AssignmentExpression') return node.operator === '**=';
   if (node.type !== 'MemberExpression') return false;
-  const [owner, name] = [node.object, getProperty(node)];
+  const owner = node.object;
+  const name = getProperty(node);
   if (name === 'localeCompare') return true;
   if (owner.type === 'CallExpression')
     return !HAS_ITERATOR_HELPERS && isIterator(owner) && !isConsumed(node);
@@ -182,7 +183,8 @@ function isDifferentMember(node: AnyNode & { type: 'MemberExpression' }, path: P
 }
 
 function isDifferentCall(node: AnyNode & { type: 'CallExpression' }, parent?: AnyNode): boolean {
-  const [name, [first, second]] = [getProperty(node.callee), node.arguments];
+  const name = getProperty(node.callee);
+  const [first, second] = node.arguments;
   // The digits of a fraction differ.
   if (name === 'toString' && first)
     return !(first.type === 'Literal' && /^(?:2|8|10|16)$/.test(`${first.value}`));
@@ -207,7 +209,8 @@ function isIterator({ callee, arguments: args }: AnyNode & { type: 'CallExpressi
 
 /** False if the code only iterates over the results of this generator. */
 function mayEscape(generator: AnyNode, path: Path): boolean {
-  const [root = generator, parent] = [path[0], path.at(-1)];
+  const root = path[0] ?? generator;
+  const parent = path.at(-1);
   // `isIterator` finds the direct calls of this method.
   if (parent && 'key' in parent && getProperty(parent.key) === 'iterator') return false;
   if (generator.type !== 'FunctionDeclaration' || !generator.id) return true;

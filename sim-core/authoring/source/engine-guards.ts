@@ -216,7 +216,8 @@ function keepCaptured(
 
 /** A binary search, because a large file may have one name in each of its functions. */
 function countBefore(uses: readonly Use[], offset: number): number {
-  let [low, high] = [0, uses.length];
+  let low = 0;
+  let high = uses.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((uses[middle]?.node.start ?? offset) < offset) low = middle + 1;
@@ -260,10 +261,8 @@ function keepFields({ body }: Class['body'], owner: AnyNode | undefined, facts: 
       const usesThis = value && keepCaptured(['this'], value, owner, facts) !== '';
       return usesThis ? toKeep(member, 'this', true) : [];
     });
-  const [own, shared] = [
-    writeKeeps(write(false), facts.toLine),
-    writeKeeps(write(true), facts.toLine),
-  ];
+  const own = writeKeeps(write(false), facts.toLine);
+  const shared = writeKeeps(write(true), facts.toLine);
   return (own && `;#$watch=${own.slice(1)}`) + (shared && `;static{${shared}}`);
 }
 

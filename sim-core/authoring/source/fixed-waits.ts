@@ -22,7 +22,8 @@ export function markFixedWaits(
   code: string,
   { toLine, isPackage, oldRules }: FileOptions,
 ): [Insertion[], Insertion[]] {
-  const [first, last]: [Insertion[], Insertion[]] = [[], []];
+  const first: Insertion[] = [];
+  const last: Insertion[] = [];
   if (isPackage || oldRules || !/\.(?:receive|gather|call|callMany)\b/.test(code))
     return [first, last];
   const bindings: Binding[] = [];
@@ -54,7 +55,8 @@ export function markFixedWaits(
 
 /** Returns the argument of a wait that names its types, or the `reply` option of a call. */
 function findTypes({ callee, arguments: given }: CallExpression): AnyNode | undefined {
-  const [method, options] = [getProperty(callee), given[3]];
+  const method = getProperty(callee);
+  const options = given[3];
   if (!method.startsWith('call')) return given[['receive', 'gather'].indexOf(method)];
   const fields = options?.type === 'ObjectExpression' ? options.properties : [];
   return fields

@@ -35,7 +35,8 @@ class Rewriter {
     const { topNode } = parser.configure({ dialect: 'ts' }).parse(this.#source);
     this.#collect(topNode, '');
     this.#visitStatements(topNode, '', null, new Map());
-    let [text, done] = ['', 0];
+    let text = '';
+    let done = 0;
     for (const [from, to, replacement] of this.#edits.toSorted((a, b) => a[0] - b[0])) {
       const lineEnds = this.#source.slice(from, to).replace(/[^\n]/g, '');
       text += this.#source.slice(done, from) + replacement + lineEnds;
@@ -84,12 +85,16 @@ class Rewriter {
   #visitNamespace(node: SyntaxNode, declaration: string, outer: string, around: Members): void {
     const block = node.lastChild ?? node;
     const members = new Map(around);
-    let [path, owner, opening, closing] = [outer, '', '', ''];
+    let path = outer;
+    let owner = '';
+    let opening = '';
+    let closing = '';
     for (const name of this.#listPath(node)) {
       const value = owner === '' ? name : `${owner}.${name} ??= {}`;
       path += `.${name}`;
       owner = `$${path.replaceAll('.', '$')}`;
-      [opening, closing] = [`${opening}((${owner}) => `, `)(${value})${closing}`];
+      opening = `${opening}((${owner}) => `;
+      closing = `)(${value})${closing}`;
       for (const member of this.#exports.get(path) ?? []) members.set(member, owner);
     }
     this.#edits.push([node.from, block.from, `${declaration};${opening}`]);

@@ -28,7 +28,8 @@ const ROOTS = ['module', 'globalThis', ...PARAMETERS.filter((name) => name !== G
 export function reportPackageState({ script, packages }: CompiledSource): string {
   if (packages === null) return script;
   const start = script.lastIndexOf(packages.text);
-  const [reports, touches]: [Insertion[], Insertion[]] = [[], []];
+  const reports: Insertion[] = [];
+  const touches: Insertion[] = [];
   const frames: Frame[] = [];
   walk(parseCompiled(script), (node, path) => {
     const isField = node.type === 'MemberExpression' && node.object.type !== 'Super';

@@ -104,7 +104,8 @@ export function isNode(value: unknown): value is AnyNode {
 
 /** The sort is stable, so insertions at one offset keep their nesting. */
 export function insert(code: string, insertions: readonly Insertion[]): string {
-  let [text, done] = ['', 0];
+  let text = '';
+  let done = 0;
   for (const [offset, addition, end = offset] of insertions.toSorted((a, b) => a[0] - b[0])) {
     text += code.slice(done, offset) + addition;
     done = Math.max(done, end);

@@ -45,7 +45,8 @@ it('agrees with a search over all partial orders', async () => {
   const answers = new Set<boolean>();
   const property = fc.property(fc.array(call, { minLength: 4, maxLength: 5 }), (calls) => {
     const history = calls.map(({ node, key, value, kind, length }, index): HistoryOperation => {
-      const [isLost, begun] = [kind === 'lost write', 4 * index];
+      const isLost = kind === 'lost write';
+      const begun = 4 * index;
       const name = kind === 'read' ? 'read' : 'write';
       const [ended, outcome] = isLost
         ? [Infinity, 'info' as const]

@@ -78,7 +78,8 @@ it('agrees with the definitions, and returns orders that satisfy them', async ()
       const written = calls.filter((one) => !one.isRead && one.key === key);
       const readable = [null, ...[...written, ...written].map((one) => one.choice % 4 || null)];
       const value = isRead ? (readable[choice % readable.length] ?? null) : choice % 4 || null;
-      const [name, begun] = [isRead ? 'read' : 'write', 2 * index];
+      const name = isRead ? 'read' : 'write';
+      const begun = 2 * index;
       return createOperation({ node, key, name, args: { value }, value, begun, ended: begun + 1 });
     });
     const found = decideCausalDefinitions(register, history);

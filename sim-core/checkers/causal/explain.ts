@@ -78,7 +78,8 @@ function describeAnomaly(model: AnyModel, anomaly: Anomaly): string {
 }
 
 function describePrecedence(model: AnyModel, { first, second, read }: Precedence): string {
-  const [earlier, later] = [describeCall(model, first), describeCall(model, second)];
+  const earlier = describeCall(model, first);
+  const later = describeCall(model, second);
   if (read === null) return `${earlier} causally precedes ${later}`;
   if (read === first) return `${earlier} must precede ${later}`;
   return `${describeCall(model, read)} puts ${earlier} before ${later}`;

@@ -48,7 +48,8 @@ export class CausalOrder {
     this.cells = operations.length * first.length;
     this.programOrder = listProgramPredecessors(operations);
     for (const write of writes) {
-      const [{ key }, chain] = [this.get(write), getInt(chainOf, write)];
+      const { key } = this.get(write);
+      const chain = getInt(chainOf, write);
       const chains = this.writes.get(key) ?? new Map<number, number[]>();
       const list = chains.get(chain) ?? [];
       list.push(write);
@@ -80,7 +81,8 @@ export class CausalOrder {
       for (const write of this.listLastWrites(clocks, index)) {
         if (write === source) continue;
         if (source !== INITIAL && !this.isInPast(clocks, source, write)) continue;
-        const [read, observed] = [this.get(index), source === INITIAL ? null : this.get(source)];
+        const read = this.get(index);
+        const observed = source === INITIAL ? null : this.get(source);
         const path = [
           ...(source === INITIAL ? [] : this.findPath(clocks, before, source, write)),
           ...this.findPath(clocks, before, write, index),

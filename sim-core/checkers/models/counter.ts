@@ -38,7 +38,9 @@ export const counter: Model<number> = {
 
 /** Allows values between the lowest and the highest sum, in steps of the addends' GCD. */
 function createSupply(number: number): Supply {
-  let [low, high, step] = [number, number, 0];
+  let low = number;
+  let high = number;
+  let step = 0;
   return {
     add(call) {
       if (call.name === 'read') return;

@@ -71,7 +71,8 @@ describe.each(models)('the search hints of a %s', (_, model) => {
       if (!merge) return;
       const first = merge(state);
       for (const order of listOrders(calls)) {
-        const [as, was] = [applyAll(model, first, order), applyAll(model, state, order)];
+        const as = applyAll(model, first, order);
+        const was = applyAll(model, state, order);
         expect(as === null).toBe(was === null);
         if (as && was) expect(merge(as.state)).toEqual(merge(was.state));
       }

@@ -108,11 +108,15 @@ export class Lookahead {
 
   private findNextCheckable(heads: Int32Array): number {
     this.cost += CHECK_COST * heads.length;
-    let [next, soonest] = [-1, Infinity];
+    let next = -1;
+    let soonest = Infinity;
     for (const head of heads) {
       const checkable = this.nextCheckable[head] ?? -1;
       const ended = this.operations[checkable]?.ended ?? Infinity;
-      if (ended < soonest) [next, soonest] = [checkable, ended];
+      if (ended < soonest) {
+        next = checkable;
+        soonest = ended;
+      }
     }
     return next;
   }

@@ -61,7 +61,8 @@ export function createProblem(
 ): Problem {
   const states = new StateTable(apply, operations);
   const { length } = operations;
-  const [begun, ended] = [new Float64Array(length), new Float64Array(length)];
+  const begun = new Float64Array(length);
+  const ended = new Float64Array(length);
   const pure = new Uint8Array(length);
   const ownKinds = new Int32Array(length);
   operations.forEach((operation, number) => {

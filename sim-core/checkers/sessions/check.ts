@@ -78,7 +78,8 @@ export function checkSessions(
   completed.sort((a, b) => a.operation.ended - b.operation.ended);
   const floors = new Map<string, VersionAccess>();
   const violations: SessionViolation[] = [];
-  let [answers, premises] = [0, 0];
+  let answers = 0;
+  let premises = 0;
   for (const by of operations) {
     for (let ended = completed[answers]; isBefore(ended, by); ended = completed[++answers]) {
       raiseFloors(floors, rule.earlier(ended), scope);

@@ -72,14 +72,16 @@ function byTime(a: SessionViolation, b: SessionViolation): number {
 
 /** The witness shows both accesses, and that the first call ended before the second began. */
 function buildWitness({ earlier, later }: SessionViolation): number[] {
-  const [before, after] = [earlier.by.operation.ended, later.by.operation.begun];
+  const before = earlier.by.operation.ended;
+  const after = later.by.operation.begun;
   const events = [earlier.event, before, after, later.event];
   return toWitness(events);
 }
 
 function describeViolation({ guarantee, earlier, later }: SessionViolation): string {
   const { node, name } = later.by.operation;
-  const [old, earlierName] = [formatVersion(later), earlier.by.operation.name];
+  const old = formatVersion(later);
+  const earlierName = earlier.by.operation.name;
   const newer = earlier.key === later.key ? `version ${earlier.version}` : formatVersion(earlier);
   switch (guarantee) {
     case 'read your writes':

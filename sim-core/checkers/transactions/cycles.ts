@@ -70,7 +70,8 @@ export function findRealTimeCycle(
   const path = findShortestCycle({ first, rest: arcs, isClosed });
   if (!path) return null;
   const dependencies = toCycle(path);
-  const [from, to] = [dependencies.at(-1)!.to, dependencies[0]!.from];
+  const from = dependencies.at(-1)!.to;
+  const to = dependencies[0]!.from;
   const cycle: Cycle = [{ kind: 'real-time', from, to }, ...dependencies];
   return { type: `${classify(cycle)}-realtime`, level: 'strict-serializable', cycle };
 }

@@ -51,7 +51,8 @@ export function groupByKey(transactions: readonly Transaction[]): KeyHistory[] {
 }
 
 function addKey(keys: Map<string, KeyHistory>, key: string): KeyHistory {
-  const [writes, lastWrites] = [new Map(), new Map()];
+  const writes = new Map();
+  const lastWrites = new Map();
   const history = { key, reads: [], writes, lastWrites, hasAppends: false, hasWrites: false };
   keys.set(key, history);
   return history;

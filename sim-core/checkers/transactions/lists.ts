@@ -45,14 +45,16 @@ export class ListKey {
       return committed.has(write.by) && !this.lastSeen.has(write);
     });
     this.reads.forEach((reads, length) => {
-      const [last, next] = [order[length - 1], order[length]];
+      const last = order[length - 1];
+      const next = order[length];
       if (last) for (const read of reads) graph.add('wr', last, read, 'read');
       graph.findLostUpdate(reads, ({ by }) => history.lastWrites.get(by));
       if (this.isConsistent) graph.addMissed(reads, next ? [next] : unseen, 'read');
     });
     if (!this.isConsistent) return;
     // An edge from the last acknowledged append holds even if a transaction between has aborted.
-    let [last, acknowledged]: (Write | undefined)[] = [];
+    let last: Write | undefined;
+    let acknowledged: Write | undefined;
     const follow = (write: Write, basis: 'read' | 'unseen'): void => {
       if (last) graph.add('ww', last, write, basis);
       if (acknowledged && acknowledged !== last) graph.add('ww', acknowledged, write, basis);
@@ -69,7 +71,8 @@ export class ListKey {
   /** Returns the append of each element that did not abort, or null if the read is unusable. */
   private findAppends(read: Read): Write[] | null {
     const { graph, lastSeen } = this;
-    const [list, start] = [read.step.value ?? [], isList(this.initial) ? this.initial : []];
+    const list = read.step.value ?? [];
+    const start = isList(this.initial) ? this.initial : [];
     if (!isList(list) || !start.every((one, index) => isEqualJson(one, list[index] ?? null))) {
       graph.report('garbage-read', { read, other: null });
       return null;
@@ -123,7 +126,8 @@ export class ListKey {
     if (appends.length > order.length) {
       const reordered = findReordered(appends, order.length);
       if (reordered) return void this.reject('reordered-appends', read, reordered);
-      [this.order, this.longest] = [appends, read];
+      this.order = appends;
+      this.longest = read;
     }
     if (!read.ownWrite) (this.reads[appends.length] ??= []).push(read);
   }

@@ -85,7 +85,8 @@ function parse(texts: readonly string[]): HistoryOperation[] {
       value: Number(value),
     }));
     const outcome = text.endsWith('?') ? 'info' : text.endsWith('!') ? 'fail' : 'ok';
-    const [begun, ended] = [2 * index, outcome === 'info' ? Infinity : 2 * index + 1];
+    const begun = 2 * index;
+    const ended = outcome === 'info' ? Infinity : 2 * index + 1;
     const rest = { process: 0, key: '', request: '', value: null, error: '', point: -1 };
     return {
       node: 'ABCDEFG'[index]!,

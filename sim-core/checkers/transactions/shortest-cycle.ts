@@ -60,7 +60,8 @@ class CycleSearch {
     this.parents.clear();
     let level = first;
     for (let length = 1; length <= limit && level.length > 0; length++) {
-      const [arcs, next]: [Arc[], Arc[]] = [[...level], []];
+      const arcs: Arc[] = [...level];
+      const next: Arc[] = [];
       // The loop also visits the free arcs that it adds.
       for (const arc of arcs) {
         this.steps++;

@@ -43,7 +43,8 @@ export function toTransactions(operations: readonly WorkloadOperation[]): Transa
     const hasReads = outcome === 'ok' && value !== null;
     const steps: Step[] = [];
     for (const step of listSteps(hasReads ? value : input)) {
-      const [is, key] = [getKind(step)!, step[1] ?? null];
+      const is = getKind(step)!;
+      const key = step[1] ?? null;
       if (is === 'read' && !hasReads) continue;
       // The keys 1 and "1" differ, so the second one keeps its quotes.
       const name = typeof key === 'string' && !numbers.has(key) ? key : canonical(key);
@@ -64,10 +65,12 @@ export function listSteps(value: Json): readonly (readonly Json[])[] {
 /** True if a transaction succeeds with other steps, or without the values that it read. */
 export function isAltered({ outcome, input, value }: WorkloadOperation): boolean {
   if (outcome !== 'ok' || input === null) return false;
-  const [invoked, completed] = [listSteps(input), listSteps(value)];
+  const invoked = listSteps(input);
+  const completed = listSteps(value);
   if (value === null) return invoked.some((step) => getKind(step) === 'read');
   const isSame = (step: readonly Json[], index: number): boolean => {
-    const [kind, other = []] = [getKind(step), completed[index]];
+    const kind = getKind(step);
+    const other = completed[index] ?? [];
     if (kind !== getKind(other) || !isEqualJson(step[1] ?? null, other[1] ?? null)) return false;
     return kind === 'read' ? other.length === 3 : isEqualJson(step[2] ?? null, other[2] ?? null);
   };

@@ -84,7 +84,8 @@ function warnOfRows(rows: Fields, checkFrom: (rows: Fields) => IsolationResult):
 
 /** True if no read returns nil, and a read returns a 0 that no write explains. */
 function startsAsZero(transactions: readonly Transaction[]): boolean {
-  const [read, written] = [new Set<string>(), new Set<string>()];
+  const read = new Set<string>();
+  const written = new Set<string>();
   for (const { steps } of transactions) {
     for (const { is, key, value } of steps) {
       if (is === 'append' || value === null) return false;

@@ -70,7 +70,8 @@ function createOrder(
   });
   let before = 0;
   for (const { id, begun, ended } of transactions) {
-    const [snapshot, commit] = [layout.getSnapshot(id), layout.getCommit(id)];
+    const snapshot = layout.getSnapshot(id);
+    const commit = layout.getCommit(id);
     times[commit] = ended === Infinity ? begun : ended;
     times[snapshot] = times[commit];
     if (snapshot !== commit) arcs.push({ from: snapshot, to: commit });
@@ -141,7 +142,8 @@ class WriteOrderSearch {
 
   private isRight([earlier, later]: Pair): boolean {
     const { getSnapshot, getCommit } = this.layout;
-    const [first, second] = [earlier.write.by.id, later.write.by.id];
+    const first = earlier.write.by.id;
+    const second = later.write.by.id;
     return (
       this.order.isBefore(getCommit(first), getSnapshot(second)) &&
       earlier.reads.every(({ by: { id } }) => {
@@ -151,7 +153,8 @@ class WriteOrderSearch {
   }
 
   private repair(pair: Pair, mayGuess: boolean): void {
-    const [against, againstReverse] = [this.findObstacle(pair), this.findObstacle(reverse(pair))];
+    const against = this.findObstacle(pair);
+    const againstReverse = this.findObstacle(reverse(pair));
     if (against && againstReverse) this.backtrack(pair, new Set([...against, ...againstReverse]));
     else if (against) this.choose(reverse(pair), against);
     else if (againstReverse || mayGuess) this.choose(pair, againstReverse);
@@ -160,7 +163,8 @@ class WriteOrderSearch {
   /** Returns the guesses in a cycle that this order of the pair would close, or null if none. */
   private findObstacle([earlier, later]: Pair): Set<Choice> | null {
     const { getSnapshot, getCommit } = this.layout;
-    const [first, second] = [earlier.write.by.id, later.write.by.id];
+    const first = earlier.write.by.id;
+    const second = later.write.by.id;
     const readers = earlier.reads.map(({ by }) => by.id).filter((id) => id !== second);
     const path =
       this.order.findPath(getSnapshot(second), [getCommit(first)]) ??

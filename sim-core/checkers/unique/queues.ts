@@ -86,7 +86,8 @@ function checkFromEmpty(calls: readonly PlainCall[]): QuickResult | null {
   if (dequeues.some(({ operation }) => operation.ended === Infinity)) return null;
   const empties = of('empty').map(({ operation }) => operation);
   for (const first of [byBeginning, byEnd]) {
-    const [puts, takes] = [groupByValue(of('enqueue'), first), groupByValue(dequeues, first)];
+    const puts = groupByValue(of('enqueue'), first);
+    const takes = groupByValue(dequeues, first);
     const isCertain = [...puts.values(), ...takes.values()].every(isInBothOrders);
     const answer = checkPairs(pairCalls(puts, takes), empties);
     if (answer.order || answer.isCertain || isCertain) return answer;
@@ -242,7 +243,9 @@ function buildOrder(items: readonly Item[], empties: readonly Moment[]): History
   const moments = [...new Set(empties.map(({ at }) => at)), Infinity];
   const sortedItems = items.toSorted((a, b) => a.putBy - b.putBy);
   const placed: Moment[] = [];
-  let [next, nextEmpty, since] = [0, 0, -Infinity];
+  let next = 0;
+  let nextEmpty = 0;
+  let since = -Infinity;
   for (const moment of moments) {
     const from = next;
     while (next < sortedItems.length && (sortedItems[next]?.putBy ?? 0) < moment) next++;
@@ -261,7 +264,8 @@ function buildOrder(items: readonly Item[], empties: readonly Moment[]): History
 /** @param since the earliest time for any of the calls */
 function assignTimes(items: readonly Item[], since: number): Moment[] {
   const placed: Moment[] = [];
-  let [put, taken] = [since, since];
+  let put = since;
+  let taken = since;
   for (const item of items) {
     put = Math.max(put, item.put.begun);
     placed.push({ at: put, operation: item.put });

@@ -352,7 +352,8 @@ function dine(
   for (const seat of order) {
     const step = done.get(seat) ?? 0;
     const fork = getForks(seat)[step < 2 ? 0 : 1] ?? 0;
-    const [who, what] = [`P${seat}`, `fork ${fork}`];
+    const who = `P${seat}`;
+    const what = `fork ${fork}`;
     if (step === 4) {
       story.push(...getForks(seat).map((one) => releases(who, `fork ${one}`)));
       for (const one of getForks(seat)) holder.delete(one);

@@ -27,7 +27,8 @@ export function checkPreviousValue({ seen, history }: AlignedWatch): WatchViolat
     if (!one.change || one.previous === undefined) return [];
     const before = history.before(one.key, one.version);
     if (canonical(one.previous) === canonical(before?.value ?? null)) return [];
-    const [reported, truth] = [describeHeld(one.previous), describeHeld(before?.value ?? null)];
+    const reported = describeHeld(one.previous);
+    const truth = describeHeld(before?.value ?? null);
     const previous = `${one.key} ${reported} before version ${one.version}`;
     const claim = `${one.watcher} was notified that ${previous}`;
     return [

@@ -25,10 +25,8 @@ function findWrongValues({ seen, opened }: AlignedWatch): WatchViolation[] {
   return seen.flatMap((one) => {
     const { change, watcher, value } = one;
     if (change && canonical(change.value) === canonical(value)) return [];
-    const [received, held] = [
-      `${watcher} was notified that ${formatVersion(one)}`,
-      change && describeChange(change.value),
-    ];
+    const received = `${watcher} was notified that ${formatVersion(one)}`;
+    const held = change && describeChange(change.value);
     const truth = held ? `in ${opened.store} it ${held}` : `${opened.store} has no such version`;
     const text = `${received} ${describeChange(value)}, but ${truth}`;
     return [createViolation('reliable', { about: one, by: one, with: [change?.event] }, text)];
@@ -128,7 +126,8 @@ export function checkBookmarkable(watch: AlignedWatch): WatchViolation[] {
   const known = new Set<number>();
   let best: BookmarkEvent | undefined;
   /** All required changes before `next` have been received. */
-  let [next, blamed] = [from, -1];
+  let next = from;
+  let blamed = -1;
   for (const one of received) {
     if (one.kind === 'observed') {
       if (best && one.index >= 0 && one.version <= best.version)

@@ -82,7 +82,8 @@ function firstMissing(
   version: number,
 ): StoreChange | undefined {
   const { matching } = watch;
-  const [from, end] = [lowerBound(matching, version), firstAfter(watch, version)];
+  const from = lowerBound(matching, version);
+  const end = firstAfter(watch, version);
   if (end - from === parts.length) return undefined;
   const indexes = new Set(parts.map(({ index }) => index));
   return matching.slice(from, end).find((_, index) => !indexes.has(from + index));

@@ -144,7 +144,8 @@ function checkBank(
     if (overdrawn.length > 0) warnings.push(warnOfOverdrafts(overdrawn.length));
     if (ignoresTransfers(reads, effective, opening)) warnings.push(NO_TRANSFER_SEEN);
   }
-  const [all, wrong] = [countLarge(reads.length, 'read'), violations.count('wrong-total')];
+  const all = countLarge(reads.length, 'read');
+  const wrong = violations.count('wrong-total');
   // An inferred total cannot contradict the first read.
   const compared = total === null ? 0 : reads.length - (stated === null ? 1 : 0);
   return conclude(findings, {
@@ -296,7 +297,8 @@ function findRight(reads: readonly Read[], total: number | null): Read | undefin
 }
 
 function describeTotal(read: Read, expected: number | null, right: Read | undefined): Example {
-  const [total, wanted] = [formatJson(read.total), formatJson(expected)];
+  const total = formatJson(read.total);
+  const wanted = formatJson(expected);
   const present = new Set(read.balances.map(([account]) => account));
   const absent = right?.balances.find(([account]) => !present.has(account));
   const reason = right
@@ -358,7 +360,8 @@ function checkBalances(
 /** Narrows the account's possible initial balances, or returns the limit that excludes the read. */
 function confine(account: Account, read: WorkloadOperation, balance: number): Limit | null {
   const { lowest, highest } = account;
-  const [low, high] = [round(balance - account.received), round(balance + account.paid)];
+  const low = round(balance - account.received);
+  const high = round(balance + account.paid);
   if (highest !== null && low > highest.initial) return highest;
   if (lowest !== null && high < lowest.initial) return lowest;
   if (lowest === null || low > lowest.initial) account.lowest = { initial: low, read, balance };

@@ -96,7 +96,8 @@ function checkConvergence(history: CounterHistory): WorkloadResult {
     : inferFinalReads(history.reads, history.adds);
   const { lowest, highest, isExact, wrongReads } = checkFinalReads(history, finalReads, violations);
   const areAllExact = checkSums(history, violations) && isExact;
-  const [findings, wrong] = [violations.list(), violations.count('wrong-final-read')];
+  const findings = violations.list();
+  const wrong = violations.count('wrong-final-read');
 
   const warnings = [...history.warnings];
   const isGuessed = !isMarked && findings.length === 1 && wrongReads.at(-1) !== reads.at(-1);
@@ -183,7 +184,8 @@ function checkFinalReads(
   const unknown = adds.filter((add) => !isOk(add)).map(getDelta);
   const sums = new SubsetSums(unknown.sort((a, b) => Math.abs(a) - Math.abs(b)));
   for (const delta of unknown) sums.include(delta);
-  const [lowest, highest] = [certain + sums.lowest, certain + sums.highest];
+  const lowest = certain + sums.lowest;
+  const highest = certain + sums.highest;
   const wrongReads = finalReads.filter((read) => !sums.has(getResult(read) - certain));
   for (const read of wrongReads) {
     const result = getResult(read);
@@ -238,8 +240,10 @@ interface Outlier {
 
 /** A decrement lowers the lower bound when it begins, and the upper bound when it completes. */
 function findOutliers({ initial, adds, acknowledged, reads }: CounterHistory): Outlier[] {
-  const [mayRise, mayFall] = [accumulate(adds, Math.max), accumulate(adds, Math.min)];
-  const [rose, fell] = [accumulate(acknowledged, Math.max), accumulate(acknowledged, Math.min)];
+  const mayRise = accumulate(adds, Math.max);
+  const mayFall = accumulate(adds, Math.min);
+  const rose = accumulate(acknowledged, Math.max);
+  const fell = accumulate(acknowledged, Math.min);
   const outliers: Outlier[] = [];
   for (const read of reads.filter(isOk)) {
     const begun = bisect(adds.length, (index) => adds[index]!.begun < read.ended);
@@ -265,7 +269,8 @@ function accumulate(
 
 function checkBounds(history: CounterHistory): WorkloadResult {
   const violations = new Violations(['read-out-of-bounds']);
-  const [reads, outliers] = [history.reads.filter(isOk), findOutliers(history)];
+  const reads = history.reads.filter(isOk);
+  const outliers = findOutliers(history);
   for (const { read, lowest, highest, add } of outliers) {
     const result = getResult(read);
     violations.add('read-out-of-bounds', () => ({

@@ -25,7 +25,8 @@ function checkEchoes(operations: readonly WorkloadOperation[]): WorkloadResult {
   const violations = new Violations(['wrong-echo']);
   const answered = operations.filter(isOk);
   for (const call of answered) {
-    const [sent, payload] = [toIdentity(call.input), getPayload(call.value)];
+    const sent = toIdentity(call.input);
+    const payload = getPayload(call.value);
     if (toIdentity(payload) === sent || toIdentity(call.value) === sent) continue;
     violations.add('wrong-echo', () => ({
       title: 'An echo is wrong',
@@ -33,7 +34,8 @@ function checkEchoes(operations: readonly WorkloadOperation[]): WorkloadResult {
       culprit: call,
     }));
   }
-  const [wrong, unanswered] = [violations.count('wrong-echo'), operations.length - answered.length];
+  const wrong = violations.count('wrong-echo');
+  const unanswered = operations.length - answered.length;
   const replies = countLarge(answered.length, 'reply');
   const warning =
     `${countLarge(unanswered, 'request')} failed or got no reply. ` +

@@ -315,7 +315,8 @@ function measureLatencies(
   const latencies: number[] = [];
   for (const { knownBy, streak } of stable) {
     if (knownBy === null) continue;
-    const [knownAt, absentAt] = [knownBy.endedAt, reads[streak]?.begunAt];
+    const knownAt = knownBy.endedAt;
+    const absentAt = reads[streak]?.begunAt;
     if (knownAt === null || absentAt === null) return null;
     latencies.push(Math.floor(Math.max(0, (absentAt ?? knownAt) - knownAt) / 1000));
   }

@@ -48,7 +48,8 @@ export class SubsetSums {
 
   has(sum: number): boolean {
     if (sum % this.unit !== 0) return false;
-    const [units, ranges] = [sum / this.unit, this.bounds.length / 2];
+    const units = sum / this.unit;
+    const ranges = this.bounds.length / 2;
     const range = bisect(ranges, (index) => getItem(this.bounds, 2 * index + 1) < units);
     return range < ranges && getItem(this.bounds, 2 * range) <= units;
   }

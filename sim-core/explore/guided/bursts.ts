@@ -42,7 +42,8 @@ export class Bursts {
   /** Takes the starts that have choices. Returns false if a constraint rejects one. */
   startNodes(): boolean {
     for (let list = this.walk.listMoves(); list.count > 0; list = this.walk.listMoves()) {
-      const [move, position] = [getItem(list.moves, 0), getPosition(list, 0)];
+      const move = getItem(list.moves, 0);
+      const position = getPosition(list, 0);
       if (move.priority !== PRIORITY.eager) break;
       if (!this.walk.take(this.decide(move, position), position)) return false;
     }
@@ -58,7 +59,8 @@ export class Bursts {
     const list = walk.listMoves();
     const index = this.triggers.pick(list, messageType);
     if (index < 0) return false;
-    const [trigger, position] = [getItem(list.moves, index), getPosition(list, index)];
+    const trigger = getItem(list.moves, index);
+    const position = getPosition(list, index);
     const isCrash = 'fault' in trigger.does && trigger.does.fault.type === 'crash';
     // A node that has recovered fully looks as if nothing had happened, which hides what it lost.
     const isWhole = isCrash && dice.isOneIn(2);
@@ -83,7 +85,8 @@ export class Bursts {
   finishRun(): void {
     const { walk, dice, triggers } = this;
     for (let list = walk.listMoves(); ; list = walk.listMoves()) {
-      const [urgent, timers]: [number[], number[]] = [[], []];
+      const urgent: number[] = [];
+      const timers: number[] = [];
       for (let i = 0; i < list.count; i++) {
         const kind = triggers.getKind(getItem(list.moves, i), getPosition(list, i));
         if (kind !== null && kind !== 'fault') (kind === 'timer' ? timers : urgent).push(i);
@@ -116,7 +119,8 @@ export class Bursts {
   private restart(node: number): boolean {
     const list = this.walk.listMoves();
     for (let i = 0; i < list.count; i++) {
-      const [move, position] = [getItem(list.moves, i), getPosition(list, i)];
+      const move = getItem(list.moves, i);
+      const position = getPosition(list, i);
       if (move.node === node && this.triggers.getKind(move, position) === 'restart') {
         return this.take(move, position);
       }
@@ -127,9 +131,11 @@ export class Bursts {
   /** Returns the index of a move that continues the burst, or -1. */
   private pickSequel(list: MoveList): number {
     const { walk, fresh, isInside } = this;
-    let [chosen, candidates] = [-1, 0];
+    let chosen = -1;
+    let candidates = 0;
     for (let i = 0; i < list.count; i++) {
-      const [move, position] = [getItem(list.moves, i), getPosition(list, i)];
+      const move = getItem(list.moves, i);
+      const position = getPosition(list, i);
       if (move.priority === PRIORITY.fault || (move.node >= 0 && !isInside[move.node])) continue;
       // On an ordered link, the older messages must arrive first.
       const isSequel =
@@ -166,7 +172,8 @@ export class Bursts {
     const crashes = this.triggers.hasFaults && dice.isOneIn(CRASH_RARITY);
     alternatives.count = 0;
     walk.space.addAlternatives(walk.row, step, position, alternatives);
-    let [chosen, candidates] = [move, 1];
+    let chosen = move;
+    let candidates = 1;
     for (let i = 0; i < alternatives.count; i++) {
       const other = getItem(alternatives.moves, i);
       const isCandidate = crashes || other.decisions?.crashAt === undefined;

@@ -77,7 +77,8 @@ export class Explorer {
   takeRun(): void {
     const { violations, corpus, bursts, dice } = this;
     const { walk } = violations;
-    const [known, cells] = [this.countKnown(), corpus.cells.length];
+    const known = this.countKnown();
+    const cells = corpus.cells.length;
     const lead = dice.isOneIn(START_RARITY) ? undefined : corpus.pick();
     this.runs++;
     walk.restore(lead?.checkpoint ?? walk.start);

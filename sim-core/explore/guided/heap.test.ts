@@ -3,7 +3,9 @@ import { Dice } from './dice.ts';
 import { Heap } from './heap.ts';
 
 test('the first item always has the lowest cost', () => {
-  const [heap, dice, items] = [new Heap(), new Dice(1, 1), []];
+  const heap = new Heap();
+  const dice = new Dice(1, 1);
+  const items = [];
   for (let i = 0; i < 500; i++) {
     if (i === 0 || dice.isOneIn(2)) {
       items.push({ cost: dice.below(100) });

@@ -55,7 +55,8 @@ const MAX_GROWTH = 4;
 export function planSearches(effort: number): GuidedTask[] {
   const tasks: GuidedTask[] = [];
   const first = Math.ceil(WORK_PER_SEARCH * Math.min(1, effort));
-  let [size, left] = [first, Math.ceil(effort * DEFAULT_SEARCHES * WORK_PER_SEARCH)];
+  let size = first;
+  let left = Math.ceil(effort * DEFAULT_SEARCHES * WORK_PER_SEARCH);
   for (let search = 1; left > 0; search++) {
     tasks.push({ search, work: Math.min(left, size) });
     left -= size;

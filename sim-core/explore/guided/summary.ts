@@ -52,7 +52,8 @@ function splitField(field: Field, roles: Roles): Field[] {
 
 /** @param self the node that has or receives the value */
 export function summarise([path, value]: Field, self: string, roles: Roles): Summary {
-  const [numbers, keys]: [number[], string[]] = [[], []];
+  const numbers: number[] = [];
+  const keys: string[] = [];
   const addNumber = (number: number, key: string): string => {
     numbers.push(number);
     keys.push(key);

@@ -74,13 +74,18 @@ export class Triggers {
     const { dice, walk } = this;
     const salt = dice.below(1 << 29);
     const isAimed = kind === 'fault' && !dice.isOneIn(4);
-    let [best, lowest, ties] = [-1, Infinity, 0];
+    let best = -1;
+    let lowest = Infinity;
+    let ties = 0;
     for (let i = 0; i < list.count; i++) {
       if (this.kinds[i] !== kind) continue;
       const move = getItem(list.moves, i);
       const isAside = isAimed && move.node !== walk.changedNode;
       const rank = 2 * (mix32(this.hashType(move, getPosition(list, i)) ^ salt) >>> 4) + +isAside;
-      if (rank < lowest) [lowest, ties] = [rank, 0];
+      if (rank < lowest) {
+        lowest = rank;
+        ties = 0;
+      }
       if (rank === lowest && dice.isOneIn(++ties)) best = i;
     }
     return best;
@@ -88,7 +93,8 @@ export class Triggers {
 
   private pickMessage(list: MoveList, type: string): number {
     const { space, row } = this.walk;
-    let [chosen, candidates] = [-1, 0];
+    let chosen = -1;
+    let candidates = 0;
     for (let i = 0; i < list.count; i++) {
       if (this.kinds[i] !== 'message') continue;
       const { view } = space.stage.messages.get(getValue(row, getPosition(list, i)));

@@ -56,7 +56,9 @@ export class Violations {
     this.needsRest =
       claims.some(({ predicate }) => predicate?.when === 'at rest') ||
       this.findings.known.some(({ needsRest }) => needsRest);
-    const [{ derived }, { space }, { predicates, judged }] = [config, this.path, this.findings];
+    const { derived } = config;
+    const { space } = this.path;
+    const { predicates, judged } = this.findings;
     this.atEnd = predicates.ofStates.filter(({ when }) => when === 'at end');
     const callIds = derived && !derived.judgesOnlyRest && new CallIds(space, derived);
     this.recovery =

@@ -31,8 +31,10 @@ export function* listExactLassos({ graph, unmet, stems }: Region): Generator<Can
   }
 }
 
-/** Limits on the edges visited from one state, and from all states per expanded state. */
-const [EDGES_PER_START, EDGES_PER_STATE] = [30_000, 100];
+/** The limit on the edges visited from one state. */
+const EDGES_PER_START = 30_000;
+/** The limit on the edges visited from all states, per expanded state. */
+const EDGES_PER_STATE = 100;
 
 /**
  * Yields fair paths from a state to the same state with higher counters. This search is a
@@ -57,7 +59,8 @@ export function* listGrowingLassos(region: Region): Generator<Candidate | null> 
     remaining.set(shape, (remaining.get(shape) ?? 0) - 1);
     if (remaining.get(shape) === 0) continue;
     const traversal = new Traversal(graph, start, ({ to }) => shapes.has(to));
-    const [seen, limit] = [new Set([start]), budget - EDGES_PER_START];
+    const seen = new Set([start]);
+    const limit = budget - EDGES_PER_START;
     for (const [, { to }] of traversal.listEdges()) {
       if (--budget <= limit) break;
       if (shapes.get(to) !== shape || seen.has(to)) continue;

@@ -25,7 +25,8 @@ export function findFairComponents(graph: Graph, among: readonly number[]): Comp
   const work: Component[] = [{ states: among, hasEdge: () => true }];
   for (let next = work.pop(); next !== undefined; next = work.pop()) {
     for (const states of findComponents(graph, next.states, next.hasEdge)) {
-      const [members, wasAllowed] = [new Set(states), next.hasEdge];
+      const members = new Set(states);
+      const wasAllowed = next.hasEdge;
       const hasEdge = (edge: Edge): boolean => members.has(edge.to) && wasAllowed(edge);
       const edges = states.flatMap((state) => graph.edges[state]?.filter(hasEdge) ?? []);
       const served = new Set(edges.flatMap(({ serves }) => serves));

@@ -242,7 +242,8 @@ describe('results without a lasso', () => {
 });
 
 describe('a link’s loop is verified', () => {
-  const [PING, PONG] = [{ take: 'a>b:ping#0~0' }, { take: 'b>a:pong#0~0' }];
+  const PING = { take: 'a>b:ping#0~0' };
+  const PONG = { take: 'b>a:pong#0~0' };
   const toLasso = (body: string, steps: readonly Step[], loop: number) =>
     toLink(toLassoSpec(loadBody(body).spec, { steps, loop }));
   const FINISHES = `${PING_PONG} a.onStart((me) => { me.send(b, 'ping'); me.send(b, 'finish'); });`;

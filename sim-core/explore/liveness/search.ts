@@ -37,8 +37,10 @@ const FIRST_CHECK = 1000;
  */
 const MIN_STATES_FOR_GROWTH = 8000;
 
-/** Limits on the lassos of one claim: rejected ones per check, and improbable ones in all. */
-const [MAX_REJECTED, MAX_IMPROBABLE] = [40, 5];
+/** The limit on the rejected lassos of one claim, per check. */
+const MAX_REJECTED = 40;
+/** The limit on the improbable lassos of one claim, in all. */
+const MAX_IMPROBABLE = 5;
 
 export class LivenessSearch {
   private reach: LivenessReport['reach'] = 'under way';

@@ -32,7 +32,8 @@ export interface MoveEdge extends Edge {
 const DETOUR_COST = 16;
 
 /** Estimated sizes, including what the search for cycles needs. */
-const [STATE_BYTES, EDGE_BYTES] = [500, 130];
+const STATE_BYTES = 500;
+const EDGE_BYTES = 130;
 
 interface WaitingState {
   readonly state: number;

@@ -73,7 +73,9 @@ export class CalmRun {
       hash = (Math.imul(hash, 31) + (this.space.values.low[from.values[i] ?? 0] ?? 0)) | 0;
     }
     this.dice.restart(hash);
-    [this.now, this.length, this.firedAt] = [0, 0, 0];
+    this.now = 0;
+    this.length = 0;
+    this.firedAt = 0;
     this.turns = style.isRegular ? new Map() : null;
     this.patience = style.isImpatient ? PATIENCE : Infinity;
     this.deadlines.clear();
@@ -95,7 +97,8 @@ export class CalmRun {
     const step = space.takeCalmly(row, move, position, next);
     if (next.length < 0) return null;
     for (const timer of step.timers) this.deadlines.delete(timer);
-    [this.row, this.next] = [next, row];
+    this.row = next;
+    this.next = row;
     this.length++;
     return { move, position, step };
   }
@@ -106,8 +109,11 @@ export class CalmRun {
 
   private pick(): number {
     const { enabled } = this;
-    let [timer, due, isOverdue] = [-1, Infinity, false];
-    let [other, candidates] = [-1, 0];
+    let timer = -1;
+    let due = Infinity;
+    let isOverdue = false;
+    let other = -1;
+    let candidates = 0;
     for (let i = 0; i < enabled.count; i++) {
       const move = getItem(enabled.moves, i);
       if (move.priority === PRIORITY.eager || 'fault' in move.does) return i;
@@ -116,12 +122,17 @@ export class CalmRun {
       if (!deadline) continue;
       const hasWaited = this.length - deadline.since >= this.patience;
       const isFirst: boolean = hasWaited === isOverdue ? deadline.due < due : hasWaited;
-      if (isFirst) [timer, due, isOverdue] = [i, deadline.due, hasWaited];
+      if (isFirst) {
+        timer = i;
+        due = deadline.due;
+        isOverdue = hasWaited;
+      }
     }
     // Messages that circulate forever do not hold up the timers of an impatient run.
     const isStarved = timer >= 0 && this.length - this.firedAt >= this.patience / 2;
     if (other >= 0 && !isStarved) return other;
-    [this.now, this.firedAt] = [Math.max(this.now, due), this.length];
+    this.now = Math.max(this.now, due);
+    this.firedAt = this.length;
     this.deadlines.delete(getItem(enabled.moves, timer).text);
     return timer;
   }

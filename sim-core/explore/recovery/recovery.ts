@@ -21,8 +21,10 @@ import { recordSteps } from './loops.ts';
 /** A system is restless if none of this many calm runs from its start comes to rest. */
 const RESTLESS_RUNS = 3;
 
-/** After this many events of timed runs, or this many without a result, a claim is given up. */
-const [MAX_EVENTS, MAX_UNDECIDED] = [500_000, 3];
+/** A claim is given up after this many events of timed runs. */
+const MAX_EVENTS = 500_000;
+/** A claim is given up after this many timed runs without a result. */
+const MAX_UNDECIDED = 3;
 
 /** The limit on the states that are known to recover, for each claim. */
 const MAX_BYTES = 64 * MEGABYTE;
@@ -110,7 +112,8 @@ export class Recovery {
     const { run } = this;
     const { predicates, space } = this.context;
     if (predicates.testRow(predicate, from.row) === true) return true;
-    const [known, nodeStates] = [this.getRecovering(predicate), space.stage.nodeValues.length];
+    const known = this.getRecovering(predicate);
+    const nodeStates = space.stage.nodeValues.length;
     run.start(from, style);
     let isRecovered = false;
     while (!isRecovered) {
@@ -140,7 +143,8 @@ export class Recovery {
     const { index } = predicate;
     if (confirmer.events > MAX_EVENTS) undecided.set(index, MAX_UNDECIDED);
     if (this.isGivenUp(predicate)) return 'undecided';
-    const [suspicion, keys] = [this.suspect(predicate, from), this.keys.splice(0)];
+    const suspicion = this.suspect(predicate, from);
+    const keys = this.keys.splice(0);
     const cleared = confirmer.screen(suspicion);
     const short = !cleared && shorten && confirmer.confirm(this.suspect(predicate, shorten()));
     const result = typeof short === 'object' ? short : (cleared ?? confirmer.confirm(suspicion));

@@ -113,7 +113,8 @@ export class ActionShrinker {
   private *removeRanges(): Generator<void> {
     for (let size = (this.best.actions.length + 1) >> 1; size >= 1; size >>= 1) {
       for (let end = this.best.actions.length; end > 0;) {
-        const [plan, from] = [this.best, Math.max(0, end - size)];
+        const plan = this.best;
+        const from = Math.max(0, end - size);
         const sooner = { ...plan, actions: plan.actions.toSpliced(from, end - from) };
         if (!(yield* this.attempt(sooner)))
           yield* this.attempt(omitActions(plan, (index) => from <= index && index < end));

@@ -73,7 +73,10 @@ export class StepShrinker {
       followed && countOvertakes(followed) <= countOvertakes(this.best) ? followed : null;
     const spared = failure ? this.trials.findPassingVariants(failure) : [];
     const isSameFailure = failure !== null && this.spared.every((one) => spared.includes(one));
-    if (isSameFailure) [this.best, this.spared] = [failure, spared];
+    if (isSameFailure) {
+      this.best = failure;
+      this.spared = spared;
+    }
     yield;
     return isSameFailure;
   }

@@ -10,7 +10,8 @@ import type { Failure, TracedStep } from './trials.ts';
  * between nodes.
  */
 export function isMoreReadable(one: Failure, other: Failure): boolean {
-  const [own, others] = [computeCosts(one), computeCosts(other)];
+  const own = computeCosts(one);
+  const others = computeCosts(other);
   // Fewer node switches are not enough reason to leave the seed of the user's own run, which is
   // tried first.
   if (one.spec.seed !== other.spec.seed) own.pop();

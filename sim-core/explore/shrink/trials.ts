@@ -177,7 +177,8 @@ export function keepsClocks(
 function watchDownLimits(
   limits: readonly DownLimit[],
 ): Recorder & { readonly exceeded: ReadonlySet<DownLimit> } {
-  const [down, exceeded] = [new Set<string>(), new Set<DownLimit>()];
+  const down = new Set<string>();
+  const exceeded = new Set<DownLimit>();
   return {
     exceeded,
     eventKinds: ['crash', 'restart'],

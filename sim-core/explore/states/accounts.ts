@@ -107,7 +107,8 @@ export class Accounts {
    */
   ofCrashIn(step: number, crash: number): number {
     if (step === FREE) return crash;
-    const [first, second] = [getItem(this.accounts, step), getItem(this.accounts, crash)];
+    const first = getItem(this.accounts, step);
+    const second = getItem(this.accounts, crash);
     return this.account(`${first.name}, ${second.name}`, second.budget, (counts) => {
       const next = first.pay(counts);
       return next && second.pay(next);

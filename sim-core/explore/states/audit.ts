@@ -150,7 +150,8 @@ function drawPath(
   const random = keyedRng(key);
   const enabled = createMoveList();
   const path: Move[] = [];
-  let [row, next] = [newRow(), newRow()];
+  let row = newRow();
+  let next = newRow();
   space.first(row);
   for (let draw = 0; draw < maxLength; draw++) {
     space.listAllMoves(row, enabled);

@@ -233,7 +233,8 @@ it('a late reply is not mistaken for the awaited one, with and without symmetry'
     server.on('echo', (me, body) => me.reply('back', body));
     sim.explore({ maxTimeouts: 1 });
     sim.always('right', () => clients.states.every(({ wrong }) => !wrong));`);
-  const [reduced, plain] = [protocol.search(), protocol.search({ symmetry: false })];
+  const reduced = protocol.search();
+  const plain = protocol.search({ symmetry: false });
   expect([reduced.reach, reduced.isSymmetric, plain.reach]).toEqual(['all', true, 'all']);
   expect(reduced.findings).toEqual(plain.findings);
   expect(reduced.findings[1].outcome).toBe('holds');

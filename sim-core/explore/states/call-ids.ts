@@ -42,7 +42,8 @@ interface KeyTree {
 }
 
 /** A mark is an index of the text that replaces a call's number. These two are always present. */
-const [OLD, OF_SCRIPT] = [0, 1];
+const OLD = 0;
+const OF_SCRIPT = 1;
 
 const LONE_COUNTER = /,"\$ghost":\{"calls":\d+\}|"\$ghost":\{"calls":\d+\},?/g;
 const COUNTER = /(?<="\$ghost":\{)"calls":\d+,/g;
@@ -55,10 +56,15 @@ const MAX_FOREIGN_IDS = 30;
  * call that a script awaits, the caller and number of that id, and the keys if it is not and if it
  * is awaited. The first column is `SEVERAL` if anything else awaits a call.
  */
-const [AWAITED, CALLER, NUMBER, KEYS, STRIDE] = [0, 1, 2, 3, 5];
+const AWAITED = 0;
+const CALLER = 1;
+const NUMBER = 2;
+const KEYS = 3;
+const STRIDE = 5;
 
 /** The number in that table if a piece has no foreign id or several. It is 0 until it is known. */
-const [NONE, SEVERAL] = [-1, -2];
+const NONE = -1;
+const SEVERAL = -2;
 
 export class CallIds {
   private pieces = new ValueMap<PieceIds>();
@@ -203,7 +209,8 @@ export class CallIds {
   private createKey(row: Row, value: number, { node }: PieceIds): number {
     const { values, stage } = this.space;
     const text = values.textOf(value);
-    let [key, copied] = ['', 0];
+    let key = '';
+    let copied = 0;
     for (const { caller, number, from, to } of listIds(text)) {
       const index = this.findCaller(caller);
       if (index < 0) continue;

@@ -119,7 +119,8 @@ export class Findings {
   seeStep(state: number, move: number, before: Row, after: Row): void {
     for (const predicate of this.predicates.ofChanges) {
       for (let node = 0; node < this.space.surroundings; node++) {
-        const [from = 0, to = 0] = [before.values[node], after.values[node]];
+        const from = before.values[node] ?? 0;
+        const to = after.values[node] ?? 0;
         const { index } = predicate;
         if (from === to || this.isSettled(index)) continue;
         const result = this.predicates.testChange(
@@ -160,7 +161,8 @@ export class Findings {
       const { hasSeenEvent, hasMetPremise } = claim.predicate
         ? { hasSeenEvent: true, hasMetPremise: true }
         : this.space.memories.exerciseOf(index);
-      const [gap, error] = [this.gaps.get(index), this.errors.get(index)];
+      const gap = this.gaps.get(index);
+      const error = this.errors.get(index);
       const erring = error && kind !== 'never' ? ({ ...error, isError: true } as const) : null;
       // A claim about runs at rest says nothing about other runs, so it needs no finished one.
       const isConditional = claim.predicate?.when === 'at rest';
@@ -230,7 +232,8 @@ export class Findings {
 }
 
 export function toFinding(status: ClaimStatus): Finding {
-  const [finding, { error }] = [toOutcome(status), status];
+  const finding = toOutcome(status);
+  const { error } = status;
   if (!error || finding.outcome === 'holds') return finding;
   return { ...finding, error: { message: error.message, steps: error.steps } };
 }

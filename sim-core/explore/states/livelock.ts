@@ -26,7 +26,9 @@ export function hasCycle(
   roots: Iterable<number>,
   isWanted: (row: Row) => boolean,
 ): boolean {
-  const [row, next, moves] = [newRow(), newRow(), createMoveList()];
+  const row = newRow();
+  const next = newRow();
+  const moves = createMoveList();
   const listSuccessors = (): number[] => {
     space.listAllMoves(row, moves);
     return moves.moves.slice(0, moves.count).map((move, i) => {
@@ -77,7 +79,8 @@ export function* listEnds(
   cycles: ReadonlySet<number>,
   includesRest = false,
 ): Generator<readonly [state: number, row: Row]> {
-  const [row, scratch] = [newRow(), createMoveList()];
+  const row = newRow();
+  const scratch = createMoveList();
   for (let n = 0, state = 0; n < rows.count; n++) {
     if (n > 0) state = rows.after(state);
     rows.read(state, row);

@@ -179,7 +179,8 @@ export class Memories {
 
   /** Returns a claim's outcome if the run ends here, or null if only a real run can decide it. */
   atRest(memory: number, index: number): Judgement['outcome'] | null {
-    const [one, last] = [this.claims[index], this.together.get(memory).each[index]];
+    const one = this.claims[index];
+    const last = this.together.get(memory).each[index];
     if (!one || !last || one.memory === FULL_HISTORY) return null;
     if (last.isViolated) return 'violated';
     return (last.atRest ??= replay(one, last, [], false).outcome);

@@ -95,7 +95,8 @@ export class Moves {
     const { from, to, behaviour } = flight.link;
     const canOccur = (faults: 'losses' | 'duplicates'): boolean =>
       this.derived ? this.derived.canOccur(faults, from.name, to.name) : this.budgets[faults] > 0;
-    const [text, node] = [identifyAction(flight), to.index];
+    const text = identifyAction(flight);
+    const node = to.index;
     const faultMove = (fate: ChosenOutcome, faults: 'losses' | 'duplicates'): Move => {
       const account = this.accounts.of(faults);
       return { does: { fate }, text, node, priority: PRIORITY.fault, account, steps: new Map() };

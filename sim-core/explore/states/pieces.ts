@@ -50,10 +50,10 @@ export interface EnvironmentPiece {
   readonly hasCapacity: boolean;
 }
 
-/**
- * Estimated size of a saved node (its state machines, excluding its text), and of any other piece.
- */
-const [NODE_BYTES, PIECE_BYTES] = [5000, 1500];
+/** Estimated size of a saved node: its state machines, excluding its text. */
+const NODE_BYTES = 5000;
+/** Estimated size of any other piece. */
+const PIECE_BYTES = 1500;
 
 /** Flags of a link: its connection is broken, or its receiver has crashed. */
 export const BROKEN = 1;
@@ -81,7 +81,8 @@ export class PieceStore {
     const value = values.of(describeSearchedNode(world, node, entries));
     if (this.nodes.has(value)) return value;
     const saved = saveNode(world, node, entries);
-    const [view, inbox] = [viewNode(node), viewInbox(node)];
+    const view = viewNode(node);
+    const inbox = viewInbox(node);
     const closing = (this.events = []);
     for (const part of node.parts) closeAsUnknown(world, part, LEFT_OPEN);
     // No scripted fault reacts to the end of a run.
@@ -96,8 +97,10 @@ export class PieceStore {
   protected readMessage(flight: Flight): number {
     const value = this.values.of(describeMessage(flight));
     if (this.messages.has(value)) return value;
-    const [from, to] = [flight.link.from.index, flight.link.to.index];
-    const [saved, view] = [saveMessage(flight), viewFlight(flight)];
+    const from = flight.link.from.index;
+    const to = flight.link.to.index;
+    const saved = saveMessage(flight);
+    const view = viewFlight(flight);
     this.messages.set(value, { saved, view, moves: this.moves.ofMessage(flight), from, to });
     this.bytes += PIECE_BYTES;
     return value;
@@ -111,7 +114,8 @@ export class PieceStore {
     const moves = this.moves.ofEnvironment(world, entries);
     const hasCapacity = world.rules.some(({ type }) => type === 'capacity');
     const settings = this.values.of({ ...description, dead: null, broken: null, entries: null });
-    const [n, links] = [this.environmentCount++, describeLinks(world, saved)];
+    const n = this.environmentCount++;
+    const links = describeLinks(world, saved);
     this.surroundings.set(value, { saved, moves, n, settings, links, hasCapacity });
     this.bytes += PIECE_BYTES * (1 + (moves.length >> 2)) + links.length;
     return value;

@@ -34,7 +34,8 @@ export function createPathResolver(
 /** @param chosen index of the move taken in each state, starting at the initial state */
 export function resolvePath(space: StateSpace, chosen: readonly number[]): Move[] {
   const enabledMoves = createMoveList();
-  let [row, next]: [Row, Row] = [newRow(), newRow()];
+  let row: Row = newRow();
+  let next: Row = newRow();
   space.first(row);
   return chosen.map((i) => {
     space.listAllMoves(row, enabledMoves);

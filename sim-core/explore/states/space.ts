@@ -169,7 +169,8 @@ export class StateSpace {
   listAllMoves(row: Row, into: MoveList): void {
     this.listMoves(row, into);
     for (let i = 0; this.hasDecisions && i < into.count; i++) {
-      const [move, position = 0] = [into.moves[i], into.positions[i]];
+      const move = into.moves[i];
+      const position = into.positions[i] ?? 0;
       if (move) this.addAlternatives(row, this.findStep(row, move, position), position, into);
     }
   }
@@ -289,7 +290,8 @@ export class StateSpace {
   }
 
   private computeStep(row: Row, move: Move, position: number, key: number): Step {
-    const [before, message] = [this.readPieces(row), position - this.messages];
+    const before = this.readPieces(row);
+    const message = position - this.messages;
     const step =
       this.splitSteps?.take(before, move, message, key) ?? this.takeWhole(before, move, message);
     const isKept = this.keepsMessages && 'fate' in move.does;
@@ -356,7 +358,8 @@ export class StateSpace {
   }
 
   private apply(row: Row, step: LocalStep, chosen: { move: Move; place: number }, into: Row): void {
-    const [from, to] = [row.values, into.values];
+    const from = row.values;
+    const to = into.values;
     const removed = chosen.place >= this.messages && !this.keepsMessages ? chosen.place : -1;
     let length = 0;
     for (let position = 0; position < row.length; position++) {

@@ -252,7 +252,8 @@ export class SplitSteps {
       .filter(({ kind }) => kind === 'send')
       .map(({ peer }) => node * this.names.length + this.names.indexOf(peer));
     const portable = { share, environment: this.stage.surroundings.get(surroundings), links };
-    const [shares, value] = [(owner.portableSteps ??= new Map()), nodes[node] ?? -1];
+    const shares = (owner.portableSteps ??= new Map());
+    const value = nodes[node] ?? -1;
     shares.set(value, [...(shares.get(value) ?? []), portable]);
     this.bytes += 4 * ENTRY_BYTES;
   }

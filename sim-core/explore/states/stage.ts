@@ -255,7 +255,8 @@ export class Stage extends PieceStore {
       return this.readNode(world, node, own);
     });
     const slots = fresh.flatMap(({ action }) => (action.happens === 'timer' ? action : []));
-    const [timers, durations] = [slots.map(identifyAction), slots.map(getDuration)];
+    const timers = slots.map(identifyAction);
+    const durations = slots.map(getDuration);
     const own = { sent, timers, durations, readsClock, events, postponed, decided };
     return { nodes, surroundings, messages, ...own };
   }

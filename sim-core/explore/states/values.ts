@@ -94,7 +94,8 @@ export type Hash = readonly [high: number, low: number];
 
 /** Hashes a text. Each half uses a different function. */
 export function hash64(text: string): Hash {
-  let [high, low] = [0x811c9dc5, text.length];
+  let high = 0x811c9dc5;
+  let low = text.length;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     high = Math.imul(high ^ unit, 0x01000193);
@@ -105,7 +106,8 @@ export function hash64(text: string): Hash {
 
 /** Hashes a sequence of hashes. The order matters. */
 export function combineHashes(pieces: readonly Hash[]): Hash {
-  let [high, low] = [pieces.length, pieces.length];
+  let high = pieces.length;
+  let low = pieces.length;
   for (const piece of pieces) {
     high = mix32(high + piece[0]);
     low = mix32(low + piece[1]);

@@ -73,7 +73,8 @@ export class SearchPath {
     if (hasAlternatives) space.listAllMoves(row, enabled);
     else space.listMoves(row, enabled);
     for (let i = 0; i < enabled.count; i++) {
-      const [move, position = 0] = [enabled.moves[i], enabled.positions[i]];
+      const move = enabled.moves[i];
+      const position = enabled.positions[i] ?? 0;
       if (!move) break;
       const traits = this.context.spaces.getTraits(space, row, move, position);
       if (this.getAllowances(traits)?.every(isLeft)) allowed.push({ move, position, traits });

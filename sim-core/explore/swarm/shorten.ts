@@ -76,7 +76,8 @@ function follow(
   isError: boolean,
 ): boolean {
   const { path, claim } = task;
-  let [hasNews, isViolated] = [false, false];
+  let hasNews = false;
+  let isViolated = false;
   const findings = path.createFindings(() => (hasNews = true));
   const take = (move: PathMove | undefined): boolean => {
     if (!move || isViolated || path.moves.length >= maxLength) return false;

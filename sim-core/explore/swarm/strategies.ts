@@ -39,7 +39,8 @@ function takeRandomWalks(search: Traversal): void {
 /** Takes one walk from the initial state. Counts its new states, and the deep ones it revisits. */
 function takeWalk(search: Traversal): { readonly fresh: number; readonly revisits: number } {
   const { path, order, depth } = search;
-  let [fresh, revisits] = [0, 0];
+  let fresh = 0;
+  let revisits = 0;
   let moves = path.listMoves();
   while (moves.length > 0 && path.moves.length < depth && !search.isOver()) {
     const move = order.takeFrom(moves);

@@ -50,7 +50,9 @@ export function listFurtherRounds(
   const isLong = ({ kind, type }: TraceEvent) => kind === 'timerFired' && long.includes(type);
   const repetition = new Repetition();
   const watched = repetition.watch(standardStepper());
-  let [firings, isIgnored, until] = [0, false, Infinity];
+  let firings = 0;
+  let isIgnored = false;
+  let until = Infinity;
   const see = (event: TraceEvent): void => {
     repetition.see(event);
     if (event.kind === 'timerFired' || event.kind === 'step')

@@ -17,7 +17,8 @@ type GrownSearch = Pick<ZoneOptions, 'budgets' | 'seed'> & Pick<Growth, 'fixed'>
 
 /** Returns the finding itself, unless it needs a replacement and one is found. */
 export function preferPossible(model: MinimalModel, finding: Finding, grown: GrownSearch): Finding {
-  const [{ derived }, { seed }] = [model, grown];
+  const { derived } = model;
+  const { seed } = grown;
   const claim = model.claims.find(({ name }) => name === finding.claim);
   if (!derived || !claim || finding.outcome !== 'violated' || finding.timed) return finding;
   if (finding.error || derived.confirm(claim, toFoundSpec(seed, finding))) return finding;

@@ -60,7 +60,9 @@ export class Schedules {
   advance(before: Schedule | null, row: Row, { timers, durations }: SetTimers): Schedule {
     const { zone = Zone.EMPTY } = before ?? {};
     const old = (before?.waits ?? []).map((name) => (timers.includes(name) ? '' : name));
-    const [waits, sources, deadlines]: [string[], Source[], number[]] = [[], [], []];
+    const waits: string[] = [];
+    const sources: Source[] = [];
+    const deadlines: number[] = [];
     for (const { name, range, isOptional, node } of this.listWaits(row)) {
       const index = old.indexOf(name);
       if (isOptional && before && (index < 0 || zone.getBound(index + 1, NOW) < 0)) continue;

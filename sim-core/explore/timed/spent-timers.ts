@@ -64,7 +64,8 @@ function explainGap(ofZones: Gap | null): Gap {
 /** Lists the long timers that fire while another timer is set that has fired before. */
 function listEarlyFirings(config: MinimalModel, seed: number, all: readonly Step[]): LongFiring[] {
   const long = listLongTimers(config);
-  const [pending, fired] = [new Map<number, TraceEvent>(), new Set<string>()];
+  const pending = new Map<number, TraceEvent>();
+  const fired = new Set<string>();
   const early = new Map<number, Omit<LongFiring, 'step'>>();
   const toName = ({ node, type }: TraceEvent): string => `${node}/${type}`;
   let earlier = 0;

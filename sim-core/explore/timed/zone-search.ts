@@ -144,7 +144,8 @@ class ZoneSearch {
     let goesOn = false;
     space.listMoves(row, moves);
     for (let i = 0; i < moves.count && this.work < this.options.work; i++) {
-      const [move, position] = [getItem(moves.moves, i), getPosition(moves, i)];
+      const move = getItem(moves.moves, i);
+      const position = getPosition(moves, i);
       const due = schedules.take(state.schedule, move, row, position);
       if (!due) continue;
       const step = space.take(row, move, position, next);

@@ -65,7 +65,8 @@ export class Zone {
     if (this.getBound(earlier, later) <= 0) return this;
     const { size } = this;
     const bounds = this.bounds.map((bound, index) => {
-      const [a, b] = [Math.floor(index / size), index % size];
+      const a = Math.floor(index / size);
+      const b = index % size;
       return Math.min(bound, this.getBound(a, earlier) + this.getBound(later, b));
     });
     return new Zone(size, bounds);

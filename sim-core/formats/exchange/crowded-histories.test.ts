@@ -100,7 +100,8 @@ describe('a set', () => {
       ...concurrently(add, elements),
       ...elements.map((one) => remove(one, one + 20)),
     ];
-    const [fewer, fewest] = [elements.slice(2), elements.slice(5)];
+    const fewer = elements.slice(2);
+    const fewest = elements.slice(5);
     expect(checkEvents('set', [...callEvents, ...read(fewer), ...read(fewest)])).toBe(YES);
     expect(checkEvents('set', [...callEvents, ...read(fewest), ...read(fewer)])).toBe(NO);
   });

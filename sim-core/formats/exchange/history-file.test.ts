@@ -24,10 +24,8 @@ describe('a history', () => {
     ];
     const result = parseHistory(file(events));
     const common = { process: 0, key: '', request: '', point: -1, error: '' };
-    const [first, second] = [
-      { ...common, node: 'A', name: 'write', args: { value: 1 }, value: null },
-      { ...common, node: '7', name: 'read', args: {}, value: 1 },
-    ];
+    const first = { ...common, node: 'A', name: 'write', args: { value: 1 }, value: null };
+    const second = { ...common, node: '7', name: 'read', args: {}, value: 1 };
     expect(result).toMatchObject({
       ok: true,
       value: {
@@ -78,7 +76,8 @@ describe('a history', () => {
 
   it("prefers the caller's initial values to its own", () => {
     const text = file([], { initial: { x: 1, y: 2 } });
-    const [own, other] = [parseHistory(text), parseHistory(text, { initial: { x: 3 } })];
+    const own = parseHistory(text);
+    const other = parseHistory(text, { initial: { x: 3 } });
     expect(own.ok && { ...own.value.initial }).toEqual({ x: 1, y: 2 });
     expect(other.ok && { ...other.value.initial }).toEqual({ x: 3, y: 2 });
   });

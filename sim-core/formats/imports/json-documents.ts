@@ -64,8 +64,18 @@ interface Piece {
   from: number;
 }
 
-const [NEWLINE, SPACE, QUOTE, COMMA, MINUS, ZERO, NINE] = [10, 32, 34, 44, 45, 48, 57];
-const [OPEN_LIST, BACKSLASH, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [91, 92, 93, 123, 125];
+const NEWLINE = 10;
+const SPACE = 32;
+const QUOTE = 34;
+const COMMA = 44;
+const MINUS = 45;
+const ZERO = 48;
+const NINE = 57;
+const OPEN_LIST = 91;
+const BACKSLASH = 92;
+const CLOSE_LIST = 93;
+const OPEN_OBJECT = 123;
+const CLOSE_OBJECT = 125;
 const NUMBER = /[-+.\deE]+/y;
 /** Every integer with fewer digits is safe. */
 const LONG_DIGITS = 16;
@@ -235,7 +245,8 @@ class Scanner {
   }
 
   private refuse(at: number, message: string): never {
-    let [line, lineStart] = [1, 0];
+    let line = 1;
+    let lineStart = 0;
     for (let end; (end = this.text.indexOf('\n', lineStart)) >= 0 && end < at; line++) {
       lineStart = end + 1;
     }

@@ -71,11 +71,9 @@ export function readHistoryInput(
 ): Result<Source> | null {
   const find = (is: Detected['is']): readonly LoadedFile[] =>
     files.filter(({ detected }) => detected.is === is);
-  const [[history], [ofMaelstrom], journals] = [
-    find('history'),
-    find('maelstrom-results'),
-    find('journal'),
-  ];
+  const [history] = find('history');
+  const [ofMaelstrom] = find('maelstrom-results');
+  const journals = find('journal');
   const results = ofMaelstrom ?? files.find((file) => file !== history && isResults(file));
   const syntax = history?.detected.is === 'history' ? history.detected.syntax : 'edn';
   const isMaelstrom = ofMaelstrom !== undefined || journals.length > 0;

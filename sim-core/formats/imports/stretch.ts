@@ -112,7 +112,8 @@ function cutDraft(
   let length = 0;
   const tooLong: DraftEvent[] = [];
   starts.forEach((start, event) => {
-    const [begun, ended] = [events[start]!.at, ends[start]!];
+    const begun = events[start]!.at;
+    const ended = ends[start]!;
     if (!lasting.has(event) && (ended < from || begun > until)) return;
     const isDrawable = lasting.has(event) || (begun >= from - margin && ended <= until + margin);
     if (isDrawable) positions[event] = length++;

@@ -24,7 +24,8 @@ export function describeSearchedNode(
   node: NodeState,
   entries: readonly Entry[],
 ): LooseJson {
-  const [description, order] = [describeNode(world, node, entries), describeTimerOrder(node)];
+  const description = describeNode(world, node, entries);
+  const order = describeTimerOrder(node);
   return order === null ? description : [description, order];
 }
 

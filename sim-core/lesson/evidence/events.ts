@@ -123,7 +123,8 @@ export function findTimedOutCall(limit: Micros): EvidenceFinder {
     );
     if (timedOut) return citeEvent(timedOut, ({ node }) => `a call of ${node} timed out`);
     for (const end of ends.filter(isLeftOpen)) {
-      const [{ node, at }, begin] = [end, findBegin(run, end)];
+      const { node, at } = end;
+      const begin = findBegin(run, end);
       if (begin && at - begin.at > limit && run.end.isRunning(node))
         return `A call of ${node} had no result after ${formatRoundedTime(at - begin.at)}.`;
     }

@@ -12,7 +12,8 @@ export function findMissingMajority(
   { end }: ObservedRun,
   servers: readonly NodeId[],
 ): string | null {
-  const [needed, { length }] = [majoritySize(servers.length), end.findLargestGroup(servers)];
+  const needed = majoritySize(servers.length);
+  const { length } = end.findLargestGroup(servers);
   if (length >= needed) return null;
   const rule = `A commit needs ${needed} of ${servers.length} servers`;
   return `${rule}, and the largest connected group has ${length}.`;

@@ -128,7 +128,8 @@ export function returnedWithoutResult(): Claim {
         if (kind !== 'end' || !began) return null;
         asked.delete(id);
         if (why !== 'ok') return null;
-        const [query, store] = [getKey(began), storeBefore(began)];
+        const query = getKey(began);
+        const store = storeBefore(began);
         if (value !== COMPUTED || !store) return 'fine';
         const action = `${getUserName(began)} computed ${query}`;
         const sentence = `${action}, although it had already been submitted.`;

@@ -96,7 +96,8 @@ function waitVersionNeverEarly(): Claim {
         if (read) versions.set(event.request, read.version);
         const ended = history.see(event);
         if (ended?.name !== 'wait_version' || ended.outcome !== 'ok') return null;
-        const [wanted, actual] = [Number(ended.args['rootseq']), versions.get(ended.request)];
+        const wanted = Number(ended.args['rootseq']);
+        const actual = versions.get(ended.request);
         if (actual === undefined) return null;
         if (wanted <= actual) return 'fine';
         const sentence = `${ended.node} waited for version ${wanted}, but resumed at ${actual}.`;

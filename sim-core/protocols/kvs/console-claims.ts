@@ -12,8 +12,10 @@ import { LATEST_KNOWN } from './stream-claim-words.ts';
 /** Violated as soon as a chained watch reports a job's state without the earlier ones. */
 export function chainMissesStates(): Claim {
   const claim = firstBreach(STATES_MISSED, 'A chained watch reported the next state', () => {
-    /** Commit events by key and value, and each watch's number of states so far. */
-    const [commits, seen] = [new Map<string, number>(), new Map<string, number>()];
+    /** Commit events by key and value. */
+    const commits = new Map<string, number>();
+    /** Each watch's number of states so far. */
+    const seen = new Map<string, number>();
     const arrivals = new WatchArrivals();
     return (event) => {
       arrivals.see(event);
@@ -22,7 +24,8 @@ export function chainMissesStates(): Claim {
       const belief = readFact(event, 'believes');
       if (!belief?.about.startsWith(ABOUT.state)) return null;
       const key = belief.about.slice(ABOUT.state.length);
-      const [watch, reached] = [`${event.node} ${key}`, JOB_STATES.indexOf(String(belief.value))];
+      const watch = `${event.node} ${key}`;
+      const reached = JOB_STATES.indexOf(String(belief.value));
       if (reached < 0) return null;
       const missed = JOB_STATES.slice(seen.get(watch) ?? 0, reached).filter((state) =>
         commits.has(`${key} ${state}`),
@@ -80,7 +83,8 @@ export function watchesCatchUp(): Claim {
           const { kind, node, index: event } = entry;
           const committed = readFact(entry, 'committed');
           if (committed) store(stored, { ...committed, value: String(committed.value), event });
-          const [belief, ended] = [readFact(entry, 'believes'), readFact(entry, 'noticed')];
+          const belief = readFact(entry, 'believes');
+          const ended = readFact(entry, 'noticed');
           if (belief?.about.startsWith(ABOUT.key)) {
             const key = belief.about.slice(ABOUT.key.length);
             const value = belief.value === null ? null : String(belief.value);

@@ -77,7 +77,8 @@ function judge(
   );
   if (!stale) return holds(`${count(premises, 'lookup')} after a commit, none stale.`, premises);
   const { earlier, later, read, wrote, key } = stale;
-  const [reader, writer] = [later.operation.node, earlier.operation.node];
+  const reader = later.operation.node;
+  const writer = earlier.operation.node;
   const sentence =
     `${reader} read ${key} at version ${read.version}, after ${writer}’s commit of version ` +
     `${wrote.version} had been acknowledged.`;

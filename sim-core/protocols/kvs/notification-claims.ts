@@ -81,11 +81,13 @@ export function everyStateInOrder(followed: FollowedJob): Claim {
       const getState = (index: number) => written[index]?.value ?? states[index];
       const index = seen.findIndex(({ value }, index) => value !== getState(index));
       const next = index < 0 ? seen.length : index;
-      const [wrong, expected] = [seen[index], written[next]];
+      const wrong = seen[index];
+      const expected = written[next];
       if (!wrong && seen.length >= written.length) {
         return holds(`${follower} saw ${count(seen.length, 'state')}, in order.`, seen.length);
       }
-      const [got, want] = [String(wrong?.value ?? 'nothing'), String(getState(next) ?? 'nothing')];
+      const got = String(wrong?.value ?? 'nothing');
+      const want = String(getState(next) ?? 'nothing');
       const witness = toWitness(
         [wrong, expected].flatMap((report) => (report ? [report.event] : [])),
       );
@@ -134,7 +136,8 @@ function onStateHistory(
     ...info,
     memory: { eventKinds: ['believes'] },
     monitor() {
-      const [written, seen]: [StateReport[], StateReport[]] = [[], []];
+      const written: StateReport[] = [];
+      const seen: StateReport[] = [];
       return {
         see(event) {
           const belief = readFact(event, 'believes');

@@ -110,7 +110,8 @@ describe('an announcement', () => {
 
   it('distinguishes late and early clients that miss it', () => {
     const asks = sends('A', 'rank1', 'A#1');
-    const [late, early] = [lateJoinerNeverKnows(['A']), earlyBirdNeverKnows(['A'])];
+    const late = lateJoinerNeverKnows(['A']);
+    const early = earlyBirdNeverKnows(['A']);
     expect(judgeEvents(late, [...announced, asks]).outcome).toBe('violated');
     expect(judgeEvents(early, [...announced, asks]).outcome).toBe('holds');
     expect(judgeEvents(late, [asks, ...announced]).outcome).toBe('holds');

@@ -87,7 +87,8 @@ const anyFault = fc
   })
   .map((fault) => (size: number): ScriptedFault[] => {
     const node = rankName(fault.rank % size);
-    const [begins, ends] = [ms(fault.from), ms(fault.from + fault.lasts)];
+    const begins = ms(fault.from);
+    const ends = ms(fault.from + fault.lasts);
     return fault.isPartition
       ? [at(begins, isolate(node)), at(ends, heal())]
       : [at(begins, pause(node)), at(ends, resume(node))];

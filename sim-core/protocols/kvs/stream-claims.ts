@@ -137,7 +137,8 @@ function onStream(
     ...info,
     memory: { eventKinds: [...WRITE_EVENTS, 'believes'], isAboutTheEnd: true },
     monitor() {
-      const [written, seen]: [ValueReport[], ValueReport[]] = [[], []];
+      const written: ValueReport[] = [];
+      const seen: ValueReport[] = [];
       let latest: ValueReport | null = null;
       const lost = trackLostWrites([key]);
       return {

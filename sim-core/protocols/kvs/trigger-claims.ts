@@ -121,7 +121,8 @@ function onBeliefs(
     ...info,
     memory: { eventKinds: [...WRITE_EVENTS, 'believes'] },
     monitor() {
-      const [written, seen]: [Belief[], Belief[]] = [[], []];
+      const written: Belief[] = [];
+      const seen: Belief[] = [];
       const lost = trackLostWrites(points);
       const parts = new Map<string, string>();
       const stored: string[] = [];

@@ -153,7 +153,8 @@ type WatchUpdate =
 const NOTHING: WatchUpdate = { is: 'nothing' };
 
 function computeUpdate(watcher: Watcher): WatchUpdate {
-  const [chunk, answer] = [getOldestResult(watcher.loads), getOldestResult(watcher.lookups)];
+  const chunk = getOldestResult(watcher.loads);
+  const answer = getOldestResult(watcher.lookups);
   if (chunk && 'errnum' in chunk) return { is: 'end', errnum: chunk.errnum };
   if (answer === null) return { is: 'pending' };
   if ('errnum' in answer) return { is: 'end', errnum: answer.errnum };

@@ -27,7 +27,8 @@ describe('a watch in a namespace', () => {
   });
 
   it('waits for the namespace too, if it has WAITCREATE', () => {
-    const [hasty, waiting] = [watches('hasty', 'x'), watches('waiting', 'x', 'WAITCREATE')];
+    const hasty = watches('hasty', 'x');
+    const waiting = watches('waiting', 'x', 'WAITCREATE');
     const writeCalls = [after(5, namespace('create')), after(6, first)];
     const before = [after(0, hasty), after(1, waiting)];
     expect(listResponses(before, writeCalls)).toEqual(['hasty EOPNOTSUPP', 'waiting first']);

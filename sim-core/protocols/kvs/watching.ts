@@ -57,7 +57,8 @@ function findMonitor({ namespaces }: KvsWatch, namespace: string): NamespaceMoni
 /** Returns the error number for an invalid request, or 0. */
 function validateRequest({ msg, flags }: WatchLookup): number {
   const isStreaming = msg.flags?.includes('streaming') ?? false;
-  const [watches, streams] = [flags.includes('WATCH'), flags.includes('STREAM')];
+  const watches = flags.includes('WATCH');
+  const streams = flags.includes('STREAM');
   if ((watches || streams) && !isStreaming) return ERRNO.EPROTO;
   const isAboutWatching = flags.some((flag) => flag.startsWith('WATCH_'));
   const hasSentinel = flags.includes('WATCH_INITIAL_SENTINEL') && !flags.includes('WATCH_APPEND');

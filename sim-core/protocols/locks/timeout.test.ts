@@ -10,7 +10,8 @@ it.each([
   ['the next waiter gets it', ['A', 'B', 'C'], ['A true', 'A true', 'B false', 'C true']],
   ['the lock stays free', ['A', 'B'], ['A true', 'A true', 'B false']],
 ])('does not get the lock: %s', (_, threads, expected) => {
-  const [stepper, machine] = [standardStepper(), createLockMachine(LOCK, 'lock')];
+  const stepper = standardStepper();
+  const machine = createLockMachine(LOCK, 'lock');
   let { state } = stepper.start(machine, START);
   const results = [];
   for (const input of [

@@ -7,7 +7,8 @@ import { LOCK } from './python.ts';
 const START = { self: { node: 'process', part: 'lock' }, key: '', opened: {} };
 
 it('a notified thread waits again if the lock is taken', () => {
-  const [stepper, machine] = [standardStepper(), createLockMachine(LOCK, 'lock')];
+  const stepper = standardStepper();
+  const machine = createLockMachine(LOCK, 'lock');
   let { state } = stepper.start(machine, START);
   for (const input of [
     { type: 'acquire', from: 'A' },

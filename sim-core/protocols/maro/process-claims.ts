@@ -85,7 +85,8 @@ export function startsWithFewer(master: NodeId, expected: number): Claim {
     all.find(({ name, node, outcome }) => name === 'Proxy' && node === master && outcome === 'ok');
   const getListedPeers = (calls: CallLog) => (findStart(calls)?.value ?? []) as readonly NodeId[];
   const judge = ({ calls }: FinalCalls) => {
-    const [start, listed] = [findStart(calls), getListedPeers(calls)];
+    const start = findStart(calls);
+    const listed = getListedPeers(calls);
     if (!start) return holds(`${master} never started.`, 0);
     if (listed.length >= expected) {
       return holds(`${master} started with ${count(listed.length, 'worker')}.`, 1);

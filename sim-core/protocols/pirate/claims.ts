@@ -207,8 +207,11 @@ export function workersWaitForever(pool: Pool): Claim {
           const { kind, node, peer, request } = event;
           if (kind === 'crash') dead.add(node);
           if (kind === 'restart') dead.delete(node);
-          if (kind === 'restart' && node === pool.queue)
-            [restart, received, given] = [event, [], 0];
+          if (kind === 'restart' && node === pool.queue) {
+            restart = event;
+            received = [];
+            given = 0;
+          }
           if (isJobAssignment(event, pool) || isDroppedJob(event)) given++;
           const isRequest = kind === 'deliver' && node === pool.queue && request !== '';
           if (isRequest && !pool.workers.includes(peer)) received.push(event);

@@ -208,7 +208,8 @@ function skipRequest({ sent }: ConnectionPool): Partial<ConnectionPool> {
 }
 
 function rollBackOrphan(pool: ConnectionPool, { request }: StatementReply): Outgoing {
-  const [to, payload] = [address(pool.server, 'postgres'), { ...pool.orphans?.[request] }];
+  const to = address(pool.server, 'postgres');
+  const payload = { ...pool.orphans?.[request] };
   return { to, type: 'ROLLBACK', payload, request: requestId(pool) };
 }
 

@@ -96,8 +96,12 @@ export function shutdownHangs(node: NodeId): Claim {
             stopRequest ??= index;
             isAskedAgain = hasCrashed;
           }
-          if (kind === 'send' && type === 'stopped' && where === node)
-            [hasStopped, hasExited, hasCrashed, isAskedAgain] = [true, true, false, false];
+          if (kind === 'send' && type === 'stopped' && where === node) {
+            hasStopped = true;
+            hasExited = true;
+            hasCrashed = false;
+            isAskedAgain = false;
+          }
           if (stopRequest === null) return;
           if (kind === 'crash' && where === node) hasCrashed = true;
           if (kind === 'crash' && givenUp.length === 0 && where === node) hasStopped = true;

@@ -97,7 +97,10 @@ export function allWaitForTheSlowest(): Claim {
         see(event) {
           if (event.kind === 'deliver' && event.node === begun?.node) isBlocked = true;
           if (event.type !== 'publish') return;
-          if (event.kind === 'begin') [begun, isBlocked] = [event, false];
+          if (event.kind === 'begin') {
+            begun = event;
+            isBlocked = false;
+          }
           if (event.kind !== 'end' || !begun) return;
           calls++;
           const words = describeWait(event, event.at - begun.at);

@@ -33,7 +33,8 @@ function measureRun(seconds: number, snapshotAfter: number) {
 }
 
 it('snapshots keep a log from growing with the run', () => {
-  const [short, long] = [measureRun(1, 10), measureRun(3, 10)];
+  const short = measureRun(1, 10);
+  const long = measureRun(3, 10);
   expect(long.sum).toBeGreaterThan(2 * short.sum);
   expect(long.longest).toBeLessThan(25);
   expect(measureRun(3, 100_000).longest).toBeGreaterThan(long.sum);

@@ -60,7 +60,8 @@ export function getHourRange(
   { places }: Dial,
 ): HourRange {
   const upTo = places[member] ?? 0;
-  let [before, last] = [-1, -1];
+  let before = -1;
+  let last = -1;
   for (const other of members) {
     const position = places[other] ?? 0;
     if (last < position) last = position;

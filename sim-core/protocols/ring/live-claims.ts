@@ -69,7 +69,8 @@ export function everyResizeFinishes(first: readonly NodeId[]): Claim {
           network.see(event);
           const term = readFact(event, 'leads')?.term ?? 0;
           if (term > master.term) master = { node, term };
-          const [committed, belief] = [readFact(event, 'committed'), readFact(event, 'believes')];
+          const committed = readFact(event, 'committed');
+          const belief = readFact(event, 'believes');
           if (committed?.store === 'ring') wanted = toNames(committed.value);
           else if (belief?.about === 'members') lists.set(node, formatList(toNames(belief.value)));
           else if (isBelief(event, 'the ring', RING_STOPPED)) lists.set(node, null);

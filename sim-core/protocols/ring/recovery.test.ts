@@ -28,7 +28,8 @@ it('the only member resumes although it was silent throughout phase 3', () => {
 describe('a restarted member that receives delayed SYNCs', () => {
   /** Delays D's first SYNC of each phase until just after its restart, between two checks. */
   function replay(phases: readonly number[], options: Partial<RingOptions> = {}): ResizeRun {
-    const [script, delays] = [reboot('D', 5020), [] as Intervention[]];
+    const script = reboot('D', 5020);
+    const delays = [] as Intervention[];
     for (const phase of phases) {
       const { n, at: sent } = run(options, script, delays).events.find(
         ({ kind, node, peer, text }) =>

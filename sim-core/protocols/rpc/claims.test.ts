@@ -39,10 +39,8 @@ describe('a client that crashes', () => {
 
 describe('a verdict about clients', () => {
   it('is grammatical for zero, one and several requests', () => {
-    const [one, two] = [
-      [callBegins('A'), callEnds('A')],
-      [callBegins('B'), givesUp('B')],
-    ];
+    const one = [callBegins('A'), callEnds('A')];
+    const two = [callBegins('B'), givesUp('B')];
     const describeVerdict = (claim, ...events) => judgeEvents(claim, events).sentence;
     expect(describeVerdict(waitsForever())).toBe('There was no request.');
     expect(describeVerdict(waitsForever(), ...one)).toBe(

@@ -197,7 +197,8 @@ function operation({ self, number, current }: Client): Begin {
 /** Ends the call with the reply's result and number. The number may differ from the request's. */
 function succeed({ current }: Client, received: Received): End {
   const reply = getReply(received);
-  const [number, { result }] = [current ? requestId(reply) : reply.number, reply];
+  const number = current ? requestId(reply) : reply.number;
+  const { result } = reply;
   if (result === null) return { outcome: 'info', error: 'the server does not know' };
   return { outcome: 'ok', value: { number, result } };
 }

@@ -56,7 +56,8 @@ export function lateReplyTaken(): Claim {
           const ended = history.see(event);
           if (ended?.outcome !== 'ok') return;
           replies++;
-          const [asked, got] = [getNumber(ended.args), getNumber(ended.value)];
+          const asked = getNumber(ended.args);
+          const got = getNumber(ended.value);
           if (asked === got) return;
           const sentence = `${ended.node} sent request ${asked} but accepted the reply to ${got}.`;
           violation ??= violated(sentence, [ended.begun, event.index]);
@@ -98,7 +99,8 @@ export function responseAfterReconnect(): Claim {
           const { kind, node, index, why } = event;
           if (kind === 'begin') open.set(node, index);
           if (kind === 'linkUp') up.set(node, index);
-          const [begun, reconnected] = [open.get(node), up.get(node)];
+          const begun = open.get(node);
+          const reconnected = up.get(node);
           if (kind === 'end') open.delete(node);
           if (isEndedByCrash(event)) asked.delete(node);
           if (begun === undefined || reconnected === undefined || isEndedByCrash(event)) return;

@@ -103,7 +103,8 @@ function executed({ job }: Server) {
 }
 
 function sendReply(context: Server): readonly PartCall[] {
-  const [{ job }, result] = [context, serving.getResult(context)];
+  const { job } = context;
+  const result = serving.getResult(context);
   return job === null ? [] : [reply({ client: job.client, number: job.number, result })];
 }
 

@@ -155,7 +155,8 @@ function contradicted(
   overwritten: number | undefined,
 ): Judgement {
   const { node, key, value } = read;
-  const [seen, believed] = [String(value), String(belief.value)];
+  const seen = String(value);
+  const believed = String(belief.value);
   const surprise = `${node} read ${seen} after its own write of ${believed} succeeded`;
   const sentence = `${surprise}. It had not been told that ${key} had changed.`;
   const between = overwritten === undefined ? [] : [overwritten];
@@ -210,7 +211,8 @@ export function overwritesOnlyWhatItSaw(): Claim {
           swaps++;
           const { node, args, value } = swap;
           if (args['comparand'] === value) return;
-          const [replaced, compared] = [String(value), String(args['comparand'])];
+          const replaced = String(value);
+          const compared = String(args['comparand']);
           const sentence = `${node} overwrote ${replaced} but had compared with ${compared}.`;
           violation ??= violated(sentence, [swap.ended]);
         },

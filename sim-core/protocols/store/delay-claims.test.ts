@@ -27,7 +27,8 @@ describe('a client that buys', () => {
   });
 
   it('is not stale if the price has returned to the same value', () => {
-    const [first, again] = [commits('B#1', 'offer=502', 2), commits('B#3', 'offer=502', 4)];
+    const first = commits('B#1', 'offer=502', 2);
+    const again = commits('B#3', 'offer=502', 4);
     const between = [reads('A#1', 'offer', 2), commits('B#2', 'offer=503', 3)];
     const story = [first, ...between, again, commits('A#2', 'offer=sold at 502', 5)];
     expect(judgeEvents(actedOnAnOldPrice(), story).outcome).toBe('holds');

@@ -32,7 +32,8 @@ function inProgramOrder(operations: readonly HistoryOperation[]): Judgement {
     const done = clientCalls.filter(({ point }) => point >= 0);
     calls += done.length;
     const index = done.findIndex(({ point }, at) => point < (done[at - 1]?.point ?? -1));
-    const [before, after] = [done[index - 1], done[index]];
+    const before = done[index - 1];
+    const after = done[index];
     if (before && after) return outOfOrder(before, after, operations.length);
   }
   return holds(`${count(calls, 'call')} executed, each in its client’s order.`, calls);
@@ -43,7 +44,8 @@ function outOfOrder(
   after: HistoryOperation,
   premises: number,
 ): Judgement {
-  const [first, second] = [describeCall(before), describeCall(after)];
+  const first = describeCall(before);
+  const second = describeCall(after);
   const sentence = `${before.node}'s ${second} was executed before its earlier ${first}.`;
   return violated(sentence, [before.begun, after.begun, after.point, before.point], premises);
 }

@@ -61,7 +61,8 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
 }
 
 function neverHeld(event: TraceEvent): Judgement {
-  const [about, value] = [getField(event, 'about'), getField(event, 'value').trim()];
+  const about = getField(event, 'about');
+  const value = getField(event, 'value').trim();
   const sentence = `${event.node} read “${value}” from ${about}, which never held that value.`;
   return violated(sentence, [event.index]);
 }

@@ -77,7 +77,8 @@ export function everyThreadAddsOne(threads: number, processes: readonly string[]
         see(event) {
           const call = history.see(event);
           if (call?.outcome !== 'ok' || call.name === 'get') return;
-          const [session, last] = [getSession(call), counts.get(call.node)];
+          const session = getSession(call);
+          const last = counts.get(call.node);
           const increments = last?.session === session ? last.increments + 1 : 1;
           counts.set(call.node, { session, increments });
           const added = sum([...counts.values()].map((one) => one.increments));

@@ -145,7 +145,8 @@ class Losses implements LossCounts {
     const key = getField(event, 'key');
     const version = getVersion(event);
     const before = this.commits.get(key);
-    const [writer, value] = [getClient(event.request), getValue(event)];
+    const writer = getClient(event.request);
+    const value = getValue(event);
     const overwritten = this.contents.get(`${key} ${version - 1}`) ?? null;
     this.commits.set(key, { writer, event: event.index });
     this.contents.set(`${key} ${version}`, value);

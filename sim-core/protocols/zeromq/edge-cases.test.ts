@@ -77,7 +77,8 @@ describe('a SUB filters when it reads', () => {
 
 describe('an XPUB', () => {
   const subscriber = ['SUB', to('A', { topics: ['t'] })];
-  const [subscribes, cancels] = [{ subscribes: 't' }, { cancels: 't' }];
+  const subscribes = { subscribes: 't' };
+  const cancels = { cancels: 't' };
 
   it('reads a cancel when the last subscriber has closed or crashed', () => {
     const sockets = { A: ['XPUB'], B: subscriber, C: subscriber };

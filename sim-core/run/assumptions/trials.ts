@@ -60,7 +60,8 @@ export function createReplayer(
     });
     const edited = { ...spec, ...later, interventions };
     const result = runCluster({ ...cluster, bounds }, edited, { ...options, recorder });
-    const [faults, run] = [listUserFaults(result, recorder), observeRun(result, recorder)];
+    const faults = listUserFaults(result, recorder);
+    const run = observeRun(result, recorder);
     const { events } = run;
     const list = { length: events.length, event: (index: number) => getItem(events, index) };
     const examine = (verdict: Verdict): Violation => ({

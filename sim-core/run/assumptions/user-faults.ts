@@ -234,7 +234,8 @@ function classifyHold(hold: FlightEdit, { interventions }: RunSpec, log: FaultLo
   const end = interventions
     .filter(isFlightEdit)
     .find((one) => one.at > hold.at && messageKey(one) === messageKey(hold));
-  const [fault, lasts] = [classifyMessageEdit(hold, log), end ? end.at - hold.at : Infinity];
+  const fault = classifyMessageEdit(hold, log);
+  const lasts = end ? end.at - hold.at : Infinity;
   return {
     ...fault,
     lasts,

@@ -19,7 +19,8 @@ const MANY_VALUES = 5;
  */
 export function findCourse(points: readonly Point[], cycle: number): Course {
   const values = points.map(({ value }) => value);
-  const [first, last] = [points[0], points.at(-1)];
+  const first = points[0];
+  const last = points.at(-1);
   if (first && last && (isMonotonic(values) || isDrifting(points, first, last))) {
     const span = last.time - first.time;
     // A trend that has only just begun may yet slow down.

@@ -76,7 +76,8 @@ export class Growth implements GrowthWatcher {
         const result = stepper.step(machine, state, input);
         const step = { index: this.count++, input, result };
         this.seeChoices(step);
-        const [before, after] = [readState(state).context, readState(result.state).context];
+        const before = readState(state).context;
+        const after = readState(result.state).context;
         const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
         const { kinds, extremes } = getOrAdd(this.nodes, machine, createNode);
         for (const field of changed.filter(isOwnKey))
@@ -101,7 +102,8 @@ export class Growth implements GrowthWatcher {
 
   findTrends(): Trends {
     const observations = this.observe();
-    const [moving, still] = [new Set<string>(), new Set<string>()];
+    const moving = new Set<string>();
+    const still = new Set<string>();
     for (const [name, courses] of observations.fields) {
       const values = courses.filter(({ kind }) => kind === 'value');
       if (values.some(({ change }) => change === 0)) still.add(name);

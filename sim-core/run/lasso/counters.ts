@@ -22,7 +22,8 @@ export function withoutCallIds(text: string): string {
 
 /** Orders texts of one shape by their numbers, so that 9 comes before 10. */
 export function compareNumbers(a: string, b: string): number {
-  const [first, second] = [listNumbers(a), listNumbers(b)];
+  const first = listNumbers(a);
+  const second = listNumbers(b);
   const index = first.findIndex((number, i) => number !== second[i]);
   return index < 0 ? 0 : (first[index] ?? 0) - (second[index] ?? 0);
 }
@@ -36,12 +37,14 @@ export function compareStates(
   after: readonly string[],
 ): 'equal' | 'higher' | 'different' {
   if (before.length !== after.length) return 'different';
-  const [earlier, later] = [sortPieces(before), sortPieces(after)];
+  const earlier = sortPieces(before);
+  const later = sortPieces(after);
   if (earlier.every(({ text }, i) => text === later[i]?.text)) return 'equal';
   const isHigher = earlier.every(({ text, shape }, i) => {
     if (shape !== later[i]?.shape) return false;
     // Sets are sorted as text, so their members change places between 9 and 10.
-    const [old, now] = [sortNumbers(text), sortNumbers(later[i].text)];
+    const old = sortNumbers(text);
+    const now = sortNumbers(later[i].text);
     return old.every((number, position) => number <= (now[position] ?? 0));
   });
   return isHigher ? 'higher' : 'different';

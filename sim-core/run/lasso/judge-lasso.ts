@@ -18,8 +18,10 @@ import type { RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../steps.ts';
 import { repeatLoop, type LassoCluster } from './repeat-loop.ts';
 
-/** Number of timed runs that continue from a random loop, and the events that each may add. */
-const [CONTINUATIONS, CONTINUATION_EVENTS] = [20, 3000];
+/** The number of timed runs that continue from a random loop. */
+const CONTINUATIONS = 20;
+/** The events that each of those runs may add. */
+const CONTINUATION_EVENTS = 3000;
 
 /** All rounds together may take longer than an ordinary run. */
 const MAX_TIME = 1000 * BOUNDS.time;

@@ -29,7 +29,8 @@ import { compareNumbers, compareStates, getShape, withoutCallIds } from './count
  * A loop is taken at least `MIN_ROUNDS` times, and one that is not exact for at least `MIN_STEPS`
  * steps. A retry limit or a deadline within that range is not mistaken for a livelock.
  */
-const [MIN_ROUNDS, MIN_STEPS] = [200, 5000];
+const MIN_ROUNDS = 200;
+const MIN_STEPS = 5000;
 
 /** Limits the cost of verifying a link. */
 const MAX_LOOP_STEPS = 200;

@@ -192,10 +192,12 @@ function resolveMessageEdit(
   status: LiveStatus,
   at: Micros,
 ): Result<TimedAction> {
-  const [sender, receiver] = [findNode(action.from, status), findNode(action.to, status)];
+  const sender = findNode(action.from, status);
+  const receiver = findNode(action.to, status);
   if (!sender.ok) return sender;
   if (!receiver.ok) return receiver;
-  const [from, to] = [sender.value.name, receiver.value.name];
+  const from = sender.value.name;
+  const to = receiver.value.name;
   const isEditable = ({ isHeld }: LiveMessage) =>
     action.type === 'drop' || isHeld === (action.type === 'release');
   const onLink = status.messages.filter((one) => one.from === from && one.to === to);

@@ -106,11 +106,13 @@ export function readHead(words: readonly string[], status: LiveStatus): Result<H
     own.map(({ name }) => name),
   );
   if (ownName !== undefined) return ok({ node, name: ownName, args });
-  const [verb, name] = [findName(first, VERB_NAMES), findName(first, names)];
+  const verb = findName(first, VERB_NAMES);
+  const name = findName(first, names);
   if (verb && (name === undefined || isAboutNode(verb, rest, status)))
     return ok({ verb, args: rest });
   if (name !== undefined) return ok({ name, args: rest });
-  const [secondVerb, secondName] = [findName(second, VERB_NAMES), findName(second, names)];
+  const secondVerb = findName(second, VERB_NAMES);
+  const secondName = findName(second, names);
   if (!found.ok) {
     if (secondVerb ?? secondName) return found;
     return err(describeNoCommand(first, names, VERB_NAMES));

@@ -106,7 +106,8 @@ export class Episodes {
     const steps = findStateChanges(trace.data, read.events, this.states);
     for (; read.events < trace.length; read.events++) {
       const event = read.events;
-      const [at, kind] = [trace.at(event), trace.kind(event)];
+      const at = trace.at(event);
+      const kind = trace.kind(event);
       readActions(at);
       if (kind === 'send') this.sentAt = at;
       if (kind === 'begin') this.calls.set(trace.lane(event), at);

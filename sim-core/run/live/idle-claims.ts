@@ -59,7 +59,8 @@ function describeUnaffected(nodes: readonly string[]): string {
 
 /** Lists the nodes that do nothing, and those to which a message is sent. */
 function readActivity(trace: Trace): Record<'idle' | 'addressed', string[]> {
-  const [active, addressed] = [new Set<number>(), new Set<number>()];
+  const active = new Set<number>();
+  const addressed = new Set<number>();
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
     if (isInput(trace, index) || OUTPUTS.includes(kind)) active.add(trace.lane(index));
@@ -86,7 +87,8 @@ function isAffected(trace: Trace, { nodes, fields }: Subjects, inputs?: Inputs |
     const isOwnSend = isSubject && trace.kind(index) === 'send';
     followsSubject[index] = isOwnSend ? 1 : (followsSubject[trace.cause(index)] ?? 0);
     if (!isInput(trace, index) || !(isSubject || followsSubject[index])) continue;
-    const [type, key] = [trace.type(index), `${node} ${trace.type(index)}`];
+    const type = trace.type(index);
+    const key = `${node} ${trace.type(index)}`;
     const read = isSubject ? (fields?.get(node) ?? null) : [];
     if (!known.has(key)) known.set(key, inputs?.canAffect(node, type, read) ?? true);
     if (known.get(key)) return true;

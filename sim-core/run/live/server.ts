@@ -266,7 +266,8 @@ class Session {
     if (!fits.ok) return fits;
     const limit = run.findLimit() ?? findSpecLimit(spec);
     if (limit !== null) return err({ error: limit, code: 'live-limit' });
-    [this.spec, this.key] = [spec, identify(spec)];
+    this.spec = spec;
+    this.key = identify(spec);
     return run.act(one) ? ok(one) : err(describeNotApplied(one));
   }
 }

@@ -85,7 +85,8 @@ class Traffic {
 
   /** Returns the time during which some message is in flight. */
   measureBusyTime(): Micros {
-    let [busy, reached] = [0, 0];
+    let busy = 0;
+    let reached = 0;
     for (const { from, until } of this.flights.toSorted((a, b) => a.from - b.from)) {
       busy += Math.max(0, until - Math.max(from, reached));
       reached = Math.max(reached, until);

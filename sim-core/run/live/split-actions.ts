@@ -65,7 +65,8 @@ function toNetwork(
   one: TimedAction & { readonly do: 'fault' },
   earlier: readonly TimedAction[],
 ): LiveAction | null {
-  const [before, { loss, latency }] = [readNetwork(earlier, one.at), readNetwork([one], one.at)];
+  const before = readNetwork(earlier, one.at);
+  const { loss, latency } = readNetwork([one], one.at);
   const changesLatency = !isSame(latency, before.latency);
   const action = {
     type: 'network' as const,

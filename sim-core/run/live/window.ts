@@ -135,7 +135,8 @@ function buildWindow(whole: TraceData, anchor: Anchor, end: number): Excerpt {
 function selectStates(states: StateTable, { from, kept, values }: Anchor, end: number): StateTable {
   const findRow = (event: number) =>
     bisect(states.step.length, (row) => getUint(states.step, row) < event);
-  const [first, last] = [findRow(from), findRow(end)];
+  const first = findRow(from);
+  const last = findRow(end);
   const join = (before: ArrayLike<number>, column: NarrowArray): Uint32Array => {
     const joined = new Uint32Array(before.length + last - first);
     joined.set(before);
@@ -169,7 +170,9 @@ function createAnchor({ trace, indexes }: Excerpt, from: number, isLesson: boole
 /** Lists the node starts, the starts of all open spans, and the latest outputs. */
 function listKeptEvents(trace: Trace, spans: Spans): number[] {
   const { messages, operations, partitions, timers, intervals } = spans;
-  const [starts, outputs, executions]: [number[], number[], number[]] = [[], [], []];
+  const starts: number[] = [];
+  const outputs: number[] = [];
+  const executions: number[] = [];
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
     if (kind === 'start') starts.push(event);

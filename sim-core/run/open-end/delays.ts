@@ -133,7 +133,8 @@ export function collectResults(delay: Delay): Set<Delay> | null {
  */
 export function findRoom(delays: ReadonlySet<Delay>): Range {
   const isFixed = ({ delay }: NodeStep) => !delay || !delays.has(delay);
-  let [low, high] = [-Infinity, Infinity];
+  let low = -Infinity;
+  let high = Infinity;
   for (const { time, previous, next } of [...delays].flatMap(({ end }) => end ?? [])) {
     if (previous && isFixed(previous)) low = Math.max(low, previous.time - time);
     if (next && isFixed(next)) high = Math.min(high, next.time - time);

@@ -144,7 +144,8 @@ export class EndPlanner {
 
   /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
   finish(world: World, isAtRest: boolean): Ending {
-    const [{ routine }, hopeless] = [this, this.hopeless ?? []];
+    const { routine } = this;
+    const hopeless = this.hopeless ?? [];
     if (this.skippedAt === null && isAtRest)
       return { at: Infinity, outlooks: new Map(), routine, isEndless: false, hopeless };
     if (isAtRest) this.examine(world, world.now, true);
@@ -364,7 +365,8 @@ export class EndPlanner {
 
   /** Judges each claim by the second half of the look ahead. */
   private conclude(world: World, now: Micros): Ending {
-    const [{ events }, { lastTries }] = [world, this];
+    const { events } = world;
+    const { lastTries } = this;
     const middle = ((this.start ?? events) + events) / 2;
     if (lastTries.ending) {
       const recovered = [...this.courses].flatMap(([name, { held }]) =>
@@ -381,7 +383,8 @@ export class EndPlanner {
       outlooks.set(name, held >= middle ? 'recovers' : isSteady() ? 'stays false' : 'undecided');
     }
     const { routine, isEndless, work } = this;
-    const [isAtLimit, hopeless] = [this.isAtLimit(world), this.hopeless ?? []];
+    const isAtLimit = this.isAtLimit(world);
+    const hopeless = this.hopeless ?? [];
     const isCutShort = isAtLimit && work.hasFaultSince(events - LIMITS.short);
     return { at: this.findEnd(now), outlooks, routine, isEndless, isAtLimit, isCutShort, hopeless };
   }

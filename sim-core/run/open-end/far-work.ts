@@ -52,7 +52,9 @@ export function followFarWork(
   if (safety.length + endClaims.length === 0) return NO_WORK;
   const monitors = createMonitors(safety);
   const work = new SlowWork(ends);
-  let [skips, rounds, retries] = [0, 0, 0];
+  let skips = 0;
+  let rounds = 0;
+  let retries = 0;
   let start: { readonly events: number; readonly farLength: Micros } | undefined;
   let falseClaims = endClaims;
   const isFalse = ({ monitor }: EndClaim, events: number) =>

@@ -103,7 +103,8 @@ export class OpenRun implements OpenEndedRun {
   private findLimit(claim: string, ends: Micros): FarLimit | undefined {
     const all = this.ownCopy?.limits ?? [];
     const limits = all.filter((one) => affects(one, claim));
-    const [counted, { watchGrowth }] = [limits.find(({ isClock }) => !isClock), this.cluster];
+    const counted = limits.find(({ isClock }) => !isClock);
+    const { watchGrowth } = this.cluster;
     if (counted || limits.length === 0 || !watchGrowth) return counted;
     if (!this.journey) {
       const deadlines = new Deadlines(all, watchGrowth);

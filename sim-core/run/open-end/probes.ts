@@ -161,7 +161,8 @@ function passLimits(
   const passed = new Set<object>();
   const far: FarLimit[] = [];
   const doubted = [...first.history.failed];
-  let [last, from] = [first, 0];
+  let last = first;
+  let from = 0;
   for (let stage = 1; last.trends; stage++) {
     const { trends, events, lasts } = last;
     const countEvents = ({ time }: Crossing) => from + ((time + 1) / 2) * (events - from);

@@ -54,7 +54,8 @@ export function trustUnchangedBeats(
   unedited: WatchedRun,
 ): (beat: number) => boolean {
   if (story.length === 0) return () => false;
-  const [events, others] = [run.watch.found(run.verdicts), unedited.watch.found(unedited.verdicts)];
+  const events = run.watch.found(run.verdicts);
+  const others = unedited.watch.found(unedited.verdicts);
   const describe = ({ verdicts }: WatchedRun) =>
     verdicts.map((one) => one.outcome + one.sentence).join();
   if (describe(run) === describe(unedited) && hasOnlyIdleFaults(run.trace, unedited.trace)) {
@@ -70,9 +71,11 @@ export function trustUnchangedBeats(
   const isUnchanged = createUnchangedTest(run.trace, unedited.trace);
   const areUnchanged = (own: readonly number[], others: readonly number[]): boolean =>
     own.length === others.length && own.every((one, i) => isUnchanged(one, others[i] ?? -1));
-  let [limit, otherLimit] = [Infinity, Infinity];
+  let limit = Infinity;
+  let otherLimit = Infinity;
   const trusted = story.map(({ when, looksBeyond }, beat) => {
-    const [event = -1, other = -1] = [events[beat], others[beat]];
+    const event = events[beat] ?? -1;
+    const other = others[beat] ?? -1;
     if (!isUnchanged(event, other)) {
       if (event >= 0) limit = Math.min(limit, event);
       if (other >= 0) otherLimit = Math.min(otherLimit, other);

@@ -43,7 +43,8 @@ export function tellSteps(
   });
   if (!verdict) return beats;
   if (verdict.lasso) return markLoop(beats, verdict.lasso.from);
-  const [last, end] = [beats.at(-1), verdict.witness.at(-1) ?? trace.length - 1];
+  const last = beats.at(-1);
+  const end = verdict.witness.at(-1) ?? trace.length - 1;
   const statement = stateVerdict(trace, verdict);
   const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true, claim: verdict.claim };
   const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);

@@ -104,7 +104,8 @@ export function describeRoute(trace: Trace, event: DisplayEvent): string {
 
 function describeTransfer(trace: Trace, event: DisplayEvent): Wording {
   const { sends, gets } = trace.data.guide?.steps ?? {};
-  const [actor, isSend] = [getActor(event), event.kind === 'send'];
+  const actor = getActor(event);
+  const isSend = event.kind === 'send';
   const phrase = findGuidePhrase(isSend ? sends : gets, event);
   if (phrase !== null) return toWording(actor, phrase);
   const message = `${event.copy > 0 ? 'a duplicate ' : ''}${nameMessage(trace, event)}`;

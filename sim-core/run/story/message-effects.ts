@@ -19,7 +19,8 @@ export function describeFormerFate(runs: Comparison, { edit, event }: LocatedEdi
   if (!['drop', 'delay', 'deliver', 'last'].includes(edit.do)) return '';
   if (!isInTransit(trace.kind(event)) && trace.kind(event) !== 'deliver') return '';
   const key = getMessageKey(trace, event) ?? '';
-  const [now, was] = [listEnds(trace).get(key), listEnds(unedited).get(key)];
+  const now = listEnds(trace).get(key);
+  const was = listEnds(unedited).get(key);
   if (now === undefined || was === undefined) return '';
   if (!isSameEvent(trace.event(findSend(trace, now)), unedited.event(findSend(unedited, was))))
     return '';

@@ -49,7 +49,8 @@ export function listMilestones(trace: Trace, from = 0): Milestone[] {
     const operation = trace.kind(index) === 'end' ? operations.get(index) : undefined;
     if (operation) {
       const { actor, call, place, nth } = operation;
-      const [event, topic] = [trace.event(index), `${actor} ${call}${place}`];
+      const event = trace.event(index);
+      const topic = `${actor} ${call}${place}`;
       const id = `${topic} ${nth}`;
       milestones.push({ kind: 'result', event, id, nth, topic, series: topic, operation });
     }

@@ -34,7 +34,8 @@ export function nameOperations(trace: Trace): ReadonlyMap<number, NamedOperation
   const cached = cache.get(trace);
   if (cached) return cached;
   const byEvent = new Map<number, NamedOperation>();
-  const [byNumber, latest] = [new Map<string, NamedOperation>(), new Map<string, NamedOperation>()];
+  const byNumber = new Map<string, NamedOperation>();
+  const latest = new Map<string, NamedOperation>();
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
     if (kind !== 'begin' && kind !== 'end') continue;

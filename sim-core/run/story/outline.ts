@@ -26,7 +26,8 @@ export function listOutline(trace: Trace): number[] {
   };
   const transport = trace.data.guide?.transport ?? [];
   for (let event = 0; event < trace.length; event++) {
-    const [kind, type] = [trace.kind(event), trace.type(event)];
+    const kind = trace.kind(event);
+    const type = trace.type(event);
     if (isFault(trace, event)) add(event, kind, 0);
     if (kind === 'deliver' && !transport.includes(type)) add(event, type, MESSAGE_COST);
   }

@@ -56,10 +56,12 @@ export function createUnchangedTest(trace: Trace, unedited: Trace) {
       while (event < run.length && !isCompared(run, event)) event++;
       return event;
     };
-    let [own, other] = [next(trace, 0), next(unedited, 0)];
+    let own = next(trace, 0);
+    let other = next(unedited, 0);
     while (own < trace.length && other < unedited.length) {
       if (!isSameEvent(trace.event(own), unedited.event(other))) break;
-      [own, other] = [next(trace, own + 1), next(unedited, other + 1)];
+      own = next(trace, own + 1);
+      other = next(unedited, other + 1);
     }
     return [own, other];
   };
@@ -67,7 +69,8 @@ export function createUnchangedTest(trace: Trace, unedited: Trace) {
   const laneLimits = trace.nodes.map((_, lane) => {
     return findChange((run, event) => run.lane(event) === lane && !isInTransit(run.kind(event)))[0];
   });
-  const [fates, otherFates] = [listFates(trace), listFates(unedited)];
+  const fates = listFates(trace);
+  const otherFates = listFates(unedited);
   const hasSameFate = (event: number): boolean => {
     const key = getMessageKey(trace, event);
     return key === null || fates.get(key) === otherFates.get(key);

@@ -60,7 +60,8 @@ export function sweepColumns(lanes: readonly (readonly Stop[])[], spacing: Spaci
   const placed = lanes.map(() => 0);
   const findEarliest = (lane: readonly Stop[], process: number): number => {
     const position = getItem(placed, process);
-    const [previous, stop] = [lane[position - 1], lane[position]];
+    const previous = lane[position - 1];
+    const stop = lane[position];
     if (!stop) return Infinity;
     const arrivals = stop.senders.map((send) => {
       const flight = spacing.measureFlight(Math.abs(processes.get(send)! - process));
@@ -93,9 +94,11 @@ export function assignColumns(diagram: Diagram): number[] {
     measureFlight: () => 1,
     place({ process, senders }, _earliest, columns) {
       const isInTheWay = (send: number, other: number): boolean => {
-        const [from, at] = [getItem(events, send).process, getItem(events, other).process];
+        const from = getItem(events, send).process;
+        const at = getItem(events, other).process;
         const part = (at - from) / (process - from);
-        const [start, column = -Infinity] = [columns.get(send)!, columns.get(other)];
+        const start = columns.get(send)!;
+        const column = columns.get(other) ?? -Infinity;
         return part > 0 && part < 1 && Math.abs(start + part * (last - start) - column) < CLEARANCE;
       };
       do last += 1;

@@ -52,9 +52,11 @@ export function generateDiagram(dice: Dice, level: Level, turn: number): string 
 function playRun(dice: Dice, size: Size): string[][] {
   const lanes = Array.from({ length: size.processes }, (): string[] => []);
   const inFlight: { readonly message: number; readonly to: number }[] = [];
-  let [sent, locals] = [0, 0];
+  let sent = 0;
+  let locals = 0;
   for (;;) {
-    const [unsent, unplaced] = [size.messages - sent, size.locals - locals];
+    const unsent = size.messages - sent;
+    const unplaced = size.locals - locals;
     const moves = unsent + unplaced + 2 * inFlight.length;
     if (moves === 0) break;
     const move = dice.below(moves);

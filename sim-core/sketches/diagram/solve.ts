@@ -95,7 +95,8 @@ export function solveConcurrent({ events }: Diagram, index: number): Cell {
 
 function askPairs({ events, asked }: Diagram): Question {
   const rows = asked.pairs.map(([first, second]) => {
-    const [a, b] = [getItem(events, first), getItem(events, second)];
+    const a = getItem(events, first);
+    const b = getItem(events, second);
     const cell: Cell = {
       id: `${a.name} before ${b.name}`,
       name: `Does ${a.name} happen before ${b.name}?`,

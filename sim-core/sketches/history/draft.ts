@@ -53,7 +53,8 @@ export function layOutCalls(dice: Dice, plans: readonly Plan[]): DraftCall[] {
   const calls: DraftCall[] = [];
   const open = new Map<number, Omit<DraftCall, 'end'>>();
   const written: string[] = [];
-  let [column, isAfterEnd] = [MARGIN - 2, false];
+  let column = MARGIN - 2;
+  let isAfterEnd = false;
   while (waiting.length + open.size > 0) {
     // A process with many calls left moves more often, so that the rows end close together.
     const { process } = dice.pick([...waiting, ...open.values()]);

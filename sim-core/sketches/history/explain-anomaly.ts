@@ -91,7 +91,8 @@ function describeStep({ first, second, read }: Step, wording: Wording): string {
 function describeSighting(write: number, read: number, wording: Wording): string {
   const { known, names } = wording;
   const process = getProcess(read, wording);
-  const [earlier, later] = [getValue(write, wording), getValue(read, wording)];
+  const earlier = getValue(write, wording);
+  const later = getValue(read, wording);
   const path = known.findPath(write, read);
   if (path === null) return `${process} sees ${names[write]} and then reads ${later}`;
   const previous = getItem(path, path.length - 2);

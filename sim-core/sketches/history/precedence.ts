@@ -49,7 +49,8 @@ export class Precedences {
 
   /** True if real time or program order, whichever counts, puts `first` before `second`. */
   isInOrder(first: number, second: number): boolean {
-    const [a, b] = [getItem(this.history.calls, first), getItem(this.history.calls, second)];
+    const a = getItem(this.history.calls, first);
+    const b = getItem(this.history.calls, second);
     return (this.consistency === 'linearizable' || a.process === b.process) && precedes(a, b);
   }
 

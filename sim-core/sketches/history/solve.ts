@@ -61,7 +61,8 @@ function solveCell(
   const select = (answer: string): Outcome[] => {
     return outcomes.filter(({ verdicts }) => verdicts[consistency].answer === answer);
   };
-  const [possible, impossible] = [select('yes'), select('no')];
+  const possible = select('yes');
+  const impossible = select('no');
   if (select('unknown').length > 0) {
     return toUnknown(
       'The checker ran out of steps. Use fewer calls, or values that do not repeat.',

@@ -48,7 +48,8 @@ export function calculate(left: string, operator: Operator, right: string): stri
   if (!isInteger(left) || !isInteger(right)) {
     return operator === '+' ? left + right : `${left}${operator}${right}`;
   }
-  const [a, b] = [BigInt(left), BigInt(right)];
+  const a = BigInt(left);
+  const b = BigInt(right);
   return String({ '+': a + b, '-': a - b, '*': a * b }[operator]);
 }
 

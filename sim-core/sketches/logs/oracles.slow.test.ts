@@ -79,7 +79,8 @@ test.each(SIZES)(
   (servers, term, entries) => {
     const histories = listHistories(servers, term, (log) => log.length <= entries).at(-1);
     const wrong: string[] = [];
-    let [judged, unknown] = [0, 0];
+    let judged = 0;
+    let unknown = 0;
     const check = (logs: Logs, occurs: boolean | undefined, name: string): void => {
       const verdict = judgeLogs(logs);
       judged += 1;

@@ -61,7 +61,8 @@ function checkLog(logs: Logs, server: number): Breach | null {
 }
 
 function checkPair(logs: Logs, a: number, b: number): Breach | null {
-  const [one, other] = [getItem(logs.servers, a), getItem(logs.servers, b)];
+  const one = getItem(logs.servers, a);
+  const other = getItem(logs.servers, b);
   const names = nameServers(logs, [a, b]);
   const inBoth = (offset: number): Place[] => [a, b].map((server) => ({ server, offset }));
   const shared = countShared(one.log, other.log);
@@ -82,7 +83,8 @@ function checkPair(logs: Logs, a: number, b: number): Breach | null {
   }
   const term = one.log.slice(shared).find((own) => other.log.includes(own, shared));
   if (term === undefined) return null;
-  const [here, there] = [one.log.indexOf(term), other.log.indexOf(term)];
+  const here = one.log.indexOf(term);
+  const there = other.log.indexOf(term);
   const reason =
     `A term has one leader, whose entries start at one index. Term ${term} starts at index ` +
     `${logs.firstIndex + here} on ${one.name}, and at ${logs.firstIndex + there} on ${other.name}.`;

@@ -62,7 +62,8 @@ function omitIdleReigns({ leader, term }: Logs, run: readonly Reign[]): Reign[] 
   const busy = run.filter(({ logs }, at) => {
     return logs.flat().length > getLogsBefore(run, at).flat().length;
   });
-  const [last, lastBusy] = [run.at(-1), busy.at(-1)];
+  const last = run.at(-1);
+  const lastBusy = busy.at(-1);
   if (leader === null || !last || last === lastBusy) return busy;
   return lastBusy?.leader === leader && term === null ? busy : [...busy, last];
 }

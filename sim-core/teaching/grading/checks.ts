@@ -105,11 +105,12 @@ export class Checks {
     states: number,
     only: Pick<SearchOptions, 'claims' | 'budgets'> = {},
   ): Computation<Violation | null> {
-    const [{ scenario, budget }, variant] = [this.subject, this.variant];
+    const { scenario, budget } = this.subject;
+    const variant = this.variant;
     const options = { seed: scenario.lesson.seed, symmetry: true, endsAtViolation: true };
     const model = getModel(scenario, variant);
     const search = searchStates(model, { ...options, ...only });
-    for (let [seen, isUnderWay] = [0, true]; isUnderWay && seen < states && !budget.isSpent;) {
+    for (let seen = 0, isUnderWay = true; isUnderWay && seen < states && !budget.isSpent;) {
       yield { text: () => `Model checking: ${formatNumber(seen)} states` };
       isUnderWay = search.advance(Math.min(states, STATES_PER_ADVANCE), states);
       if (budget.isExhausted) break;
@@ -129,7 +130,8 @@ export class Checks {
 
   /** A guided search of the large workload. Its number selects its style. */
   *searchLarge(task: GuidedTask): Computation<Violation | null> {
-    const [{ scenario, budget }, variant] = [this.subject, this.variant];
+    const { scenario, budget } = this.subject;
+    const variant = this.variant;
     if (budget.isSpent) return null;
     const wanted = scenario.lesson.claims
       .map(({ name }) => name)

@@ -35,7 +35,8 @@ const BOUNDED = 'Only a long run fails, so look for a fixed limit on a loop, a l
 const UNFINISHED = 'There may be a shorter run. The grader stopped looking for one.';
 
 /** The limits of the searches for a shorter run, in the small and in the large workload. */
-const [SMALL_STATES, LARGE_STATES] = [30_000, 3000];
+const SMALL_STATES = 30_000;
+const LARGE_STATES = 3000;
 
 const LOOP_STEPS = 12;
 

@@ -203,7 +203,8 @@ function conclude(
   minSeeds: number,
 ): CodeGrade {
   const { seeds, search, guidedSteps, unknown, missing, variant } = checks;
-  const [states, isComplete] = [search?.states ?? 0, search?.reach === 'all'];
+  const states = search?.states ?? 0;
+  const isComplete = search?.reach === 'all';
   const tooSlow = `The grader’s budget was used up after ${count(seeds, 'random run')}.`;
   const advice = 'The code or the workload is slow. In the terminal, --seeds raises the budget.';
   if (seeds < (options.seeds ?? minSeeds)) return leaveUnmarked(`${tooSlow} ${advice}`);

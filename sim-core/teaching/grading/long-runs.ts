@@ -87,14 +87,16 @@ function* bisect(
   found: LongRuns,
   failedSize: number,
 ): Computation<LongRuns> {
-  let [{ size: passed, violation }, failed] = [found, failedSize];
+  let { size: passed, violation } = found;
+  let failed = failedSize;
   while (failed - passed > 1 && !budget.isSpent) {
     const size = Math.floor((passed + failed) / 2);
     const smaller = yield* runLong(checks, size);
     if (budget.isExhausted) break;
-    if (smaller?.verdict?.claim === violation?.verdict?.claim)
-      [violation, failed] = [smaller, size];
-    else passed = size;
+    if (smaller?.verdict?.claim === violation?.verdict?.claim) {
+      violation = smaller;
+      failed = size;
+    } else passed = size;
   }
   return { size: passed, violation };
 }

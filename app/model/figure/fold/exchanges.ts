@@ -73,7 +73,8 @@ function hasThreadLanes({ trace }: TraceIndex, event: number): boolean {
 /** True if a message carries on its cause's work. A nested request and a redirected one do not. */
 export function isRelay(trace: Trace, { span, cause }: Message): boolean {
   if (!cause) return false;
-  const [id, causeId] = [trace.requestNumber(span.sent), trace.requestNumber(cause.span.sent)];
+  const id = trace.requestNumber(span.sent);
+  const causeId = trace.requestNumber(cause.span.sent);
   return id > 0 ? !cause.request && id === causeId : causeId === 0 || !cause.request;
 }
 
@@ -100,7 +101,8 @@ export function addRequests(messages: Iterable<Message>): Message[] {
 function findHandlings({ trace, spanByEvent }: TraceIndex): Int32Array {
   const handlings = new Int32Array(trace.length);
   for (let event = 0; event < trace.length; event++) {
-    const [kind, cause] = [trace.kind(event), trace.cause(event)];
+    const kind = trace.kind(event);
+    const cause = trace.cause(event);
     const isInput = kind === 'timerFired' || (kind !== 'send' && spanByEvent[event] !== -1);
     const isFirst = isInput || cause < 0 || trace.lane(cause) !== trace.lane(event);
     handlings[event] = isFirst ? event : handlings[cause]!;
@@ -174,7 +176,8 @@ const CALL = -1;
 /** Returns a number for a message's subject and its two ends. */
 function getRoute(trace: Trace, message: Message, isReversed: boolean): number {
   const { place, peer, places, nodes } = trace.data;
-  const [subject, { sent }] = [getSubject(trace, message), message.span];
+  const subject = getSubject(trace, message);
+  const { sent } = message.span;
   const from = subject === CALL ? place[sent]! : trace.lane(sent);
   const to = subject === CALL ? peer[sent]! : trace.peerLane(sent);
   const size = places.length + nodes.length;
@@ -218,7 +221,8 @@ function linkSeries(
   handlings: Int32Array,
 ): void {
   const { place, peer, places, type, types } = trace.data;
-  const [tries, equals] = [new Map<number, Message[]>(), new Map<number, Message[]>()];
+  const tries = new Map<number, Message[]>();
+  const equals = new Map<number, Message[]>();
   const getSource = (sent: number): number =>
     (getDataNumber(trace.data, sent) * types.length + type[sent]!) * places.length + place[sent]!;
   for (const message of messages) {

@@ -24,7 +24,8 @@ export const NEWS = {
 } as const;
 
 /** An echo is a fact that another node has recorded before. It is news only if it is stored. */
-const [ECHO, STORED] = [64, 128];
+const ECHO = 64;
+const STORED = 128;
 
 /** Returns the flags of each handling, by its first event. */
 export function findNews(traceIndex: TraceIndex, options: DiagramOptions | null): Uint8Array {

@@ -73,7 +73,8 @@ it.each([1, 2, 3, 4, 5, 6])('shows the requests and the winning votes of electio
 it('shows the ring’s resend without the health checks, which Show all restores', () => {
   const { fix, seed } = SCENARIOS.find(({ lesson }) => lesson.id === 'ring/resize').lesson;
   const run = sampleRun({ scenario: 'ring/resize', variant: fix.variant, seed: fix.seed ?? seed });
-  const [folded, all] = [draw(run), draw(run, run, true)];
+  const folded = draw(run);
+  const all = draw(run, run, true);
   const listPhase = ({ arrows }, phase) => arrows.filter(({ data }) => data.phase === phase);
   const toA = listPhase(folded, 2).filter(({ peer }) => peer === 'A');
   expect(toA.map(({ end }) => end)).toEqual(['lost', 'head']);

@@ -220,7 +220,8 @@ function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[], spa
   const limit = (budget: Budget, extra = 0): Budget => {
     return { ...budget, arrows: Math.min(budget.arrows, Math.max(MIN_ARROWS, spare) + extra) };
   };
-  const [whole, others] = [limit(BUDGETS.whole, MAX_LEFT_OVER), limit(BUDGETS.others)];
+  const whole = limit(BUDGETS.whole, MAX_LEFT_OVER);
+  const others = limit(BUDGETS.others);
   const listed = rounds.filter((round) => round.some(folding.isListed));
   const telling = listed.filter((round) => !round.every(folding.isRoutine));
   if (draft.add(listed.flat(), BUDGETS.others) || draft.add(telling.flat(), whole)) return;

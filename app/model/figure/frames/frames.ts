@@ -42,14 +42,18 @@ export function planPages(run: FigureSource): readonly Frame[] {
 
 function planFrames(run: FigureSource, groups: readonly Step[][]): Frame[] {
   const traceIndex = getTraceIndex(run.trace, run.spans);
-  let [past, shown] = [-1, -1];
+  let past = -1;
+  let shown = -1;
   return groups.map((steps, index) => {
     const next = groups[index + 1]?.[0];
     const own = findLastEvent(traceIndex, steps, next);
     // A witness may end after the last step.
     const last = Math.max(shown, own, ...(next ? [] : listEvidence(run)));
     // A step that adds no event, such as a verdict, keeps the picture of the step before it.
-    if (last > shown) [past, shown] = [shown, last];
+    if (last > shown) {
+      past = shown;
+      shown = last;
+    }
     return { steps, past, last };
   });
 }

@@ -34,7 +34,8 @@ export function createExcerpt(run: AxisSource, filter: Filter): Excerpt {
   const verdicts = run.verdicts.filter(({ culprit }) => {
     return culprit === undefined || witness.has(culprit) || shown.has(owners[culprit]!);
   });
-  const [trace, spans] = [{ ...run.trace }, { ...run.spans, operations, messages }];
+  const trace = { ...run.trace };
+  const spans = { ...run.spans, operations, messages };
   const omitted = isKey ? new Set<number>() : findUnrelated(run, messages, witness);
   const { spanByEvent } = indexExcerpt(trace, spans, omitted);
   const whole = getTraceIndex(run.trace, run.spans);

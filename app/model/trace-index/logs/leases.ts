@@ -47,7 +47,9 @@ function computeLeases({ trace, states }: TraceIndex): readonly Lease[] {
     open.delete(lane);
   };
   for (let event = 0; event < trace.length; event++) {
-    const [type, at, lane] = [trace.type(event), trace.at(event), trace.lane(event)];
+    const type = trace.type(event);
+    const at = trace.at(event);
+    const lane = trace.lane(event);
     if (trace.kind(event) === 'crash' || type === 'releases') close(lane, at);
     if (type !== 'holds' || open.has(lane)) continue;
     const { by, resource = '' } = readFact(trace.event(event), 'holds') ?? {};

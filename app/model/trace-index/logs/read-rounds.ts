@@ -51,7 +51,9 @@ function computeRounds({ trace }: TraceIndex): readonly ReadRound[] {
     const isDown = field !== 'reading' && value === null;
     if (field !== 'reading' && !isDown) continue;
     const reading = read(SERVER.reading, value);
-    const [at, before, [round]] = [trace.at(step), open.get(lane), getAwaitedRounds(reading)];
+    const at = trace.at(step);
+    const before = open.get(lane);
+    const [round] = getAwaitedRounds(reading);
     if (before?.round === round) continue;
     // The round counter resets when a leader steps down.
     if (before) rounds.push({ ...before, until: at, isAcknowledged: reading.round > 0 });

@@ -98,7 +98,8 @@ function describeCollision(
   [one, other]: readonly [TimerName, TimerName],
   words?: DisplayNames,
 ): string {
-  const [first, second] = [formatTimer(one, words), formatTimer(other, words)];
+  const first = formatTimer(one, words);
+  const second = formatTimer(other, words);
   const firstLabel = first === second ? `${one.node}’s` : `${one.node}’s ${first}`;
   return `Fire ${firstLabel} and ${other.node}’s ${second} together`;
 }

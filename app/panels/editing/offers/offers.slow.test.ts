@@ -125,7 +125,8 @@ it('offers to restart a crashed node and to resume a paused one', () => {
 
 it('delivers a message now if it is in flight, else as soon as it is sent', () => {
   const span = raft.spans.messages.find(({ fate }) => fate === 'delivered')!;
-  const [sent, ends] = [raft.trace.at(span.sent), raft.trace.at(span.until)];
+  const sent = raft.trace.at(span.sent);
+  const ends = raft.trace.at(span.until);
   const deliver = (now: number) =>
     findEdit(raft, { on: 'event', event: span.sent, now }, 'deliver')!;
   expect(deliver(ends - 1).interventions[0]).toMatchObject({ at: ends - 1 });
@@ -191,7 +192,8 @@ it('starts a menu with the few most useful edits of a message, a node or a gap',
 });
 
 it('offers every edit of a gap and of the network in the menu of the lane above', () => {
-  const [order, at] = [[2, 0, 1], 1000];
+  const order = [2, 0, 1];
+  const at = 1000;
   const { groups } = getMenuEdits(store, { on: 'lane', lane: 0, at }, order);
   const ofGap = getEditGroups(store, { on: 'gap', lanes: [0, 1], at }, order);
   expect(groups).toEqual(expect.arrayContaining(ofGap.filter(({ about }) => about !== 'node')));

@@ -103,7 +103,8 @@ function linePath(points: Points): string {
   const corners = points.slice(1, -1).map((corner, place) => {
     const from = points[place] ?? corner;
     const to = points[place + 2] ?? corner;
-    const [a, b] = [towards(corner, from), towards(corner, to)];
+    const a = towards(corner, from);
+    const b = towards(corner, to);
     return `L${a.x} ${a.y}Q${corner.x} ${corner.y} ${b.x} ${b.y}`;
   });
   const last = points.at(-1) ?? first;
@@ -120,9 +121,12 @@ function towards(from: Points[number], to: Points[number]): Points[number] {
 
 /** Returns an arrowhead. Lines are always vertical or horizontal. */
 function arrowheadPath(points: Points): string {
-  const [tip, before] = [points.at(-1), points.at(-2)];
+  const tip = points.at(-1);
+  const before = points.at(-2);
   if (!tip || !before) return '';
-  const [dx, dy] = [Math.sign(tip.x - before.x), Math.sign(tip.y - before.y)];
-  const [x, y] = [tip.x - 8 * dx, tip.y - 8 * dy];
+  const dx = Math.sign(tip.x - before.x);
+  const dy = Math.sign(tip.y - before.y);
+  const x = tip.x - 8 * dx;
+  const y = tip.y - 8 * dy;
   return `M${tip.x} ${tip.y}L${x - 3.5 * dy} ${y - 3.5 * dx}L${x + 3.5 * dy} ${y + 3.5 * dx}Z`;
 }

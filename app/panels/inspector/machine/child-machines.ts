@@ -17,7 +17,8 @@ export function listChildViews(trace: Trace, event: number): PartView[] {
     const read = ({ value = null, context = null } = child) => {
       return { state: formatState(value), fields: getFields(toOwnData(context)) };
     };
-    const [before, after] = [read(earlier.get(ref)), read()];
+    const before = read(earlier.get(ref));
+    const after = read();
     const was = before.state === after.state ? '' : before.state;
     return { name, value: after.state, was, fields: diffValues(name, before.fields, after.fields) };
   });

@@ -117,7 +117,8 @@ it('keeps the active state and the label of the last transition in view', async 
   const lit = { live: new Set(['candidate']), left: new Set<string>(), ran: new Set([ran]) };
   const window = { width: 264, height: 300 };
   const { middle, scale } = fitReadable(scene, window, listFocusAreas(scene, { ...lit, event: 0 }));
-  const [x, half] = [middle.x, window.width / scale / 2];
+  const x = middle.x;
+  const half = window.width / scale / 2;
   const label = scene.arrows.find(({ arrow }) => arrow?.to === 'candidate')!.label!;
   expect(x - half).toBeLessThan(label.x);
   const state = scene.boxes.find(({ box }) => box.path === 'candidate')!;

@@ -18,8 +18,10 @@ const MAX_SCALE = 2.5;
 
 /** A small drawing grows with its window, up to this scale. */
 const MAX_FIT = 1.6;
-/** Scales at which text reads well, and at which the names of states can still be read. */
-const [READABLE_SCALE, LEGIBLE_SCALE] = [0.86, 0.7];
+/** The scale at which text reads well. */
+const READABLE_SCALE = 0.86;
+/** The scale at which the names of states can still be read. */
+const LEGIBLE_SCALE = 0.7;
 /** Room around an area in focus, in pixels. */
 const MARGIN = 8;
 
@@ -70,7 +72,8 @@ export function pan(
 
 /** Returns the SVG `viewBox`. */
 export function toViewBox({ scale, middle }: Viewport, window: ViewportSize): string {
-  const [width, height] = [window.width / scale, window.height / scale];
+  const width = window.width / scale;
+  const height = window.height / scale;
   return [middle.x - width / 2, middle.y - height / 2, width, height].map(formatNumber).join(' ');
 }
 

@@ -53,8 +53,10 @@ export const Controls = memo(function Controls({ layout, clients, movedKey }: Co
   );
 });
 
-/** The room that a button needs besides its label, and the width of the menu's button. */
-const [PADDING, MENU_WIDTH] = [14, 38];
+/** The room that a button needs besides its label. */
+const PADDING = 14;
+/** The width of the menu's button. */
+const MENU_WIDTH = 38;
 
 function Commands({ name, items, share, box }: ClientButtons & { readonly box: Box }) {
   const [first = 0, second = 0] = items.map(({ label }) => textWidth(label, 'value', 15) + PADDING);

@@ -95,7 +95,8 @@ describe('a partition', () => {
 
   it('of one link marks that link, moves no node, and offers Heal', () => {
     const { play } = startCluster('raft');
-    const [before, scene] = [play(), play('partition S3 | S1', 10)];
+    const before = play();
+    const scene = play('partition S3 | S1', 10);
     const links = scene.links.filter(({ state }) => state === 'closed');
     expect(listLinks({ ...scene, links })).toEqual(['S1-S3']);
     expect(scene.layout).toEqual(before.layout);
@@ -190,7 +191,8 @@ it('labels news while it plays, and never moves a label', () => {
   let labels: PlayingLabels = new Map();
   const watch = (): string[] =>
     Array.from({ length: 20 }).flatMap(() => {
-      const [scene, before] = [play(6), labels];
+      const scene = play(6);
+      const before = labels;
       labels = followLabels(scene.stage, scene, scene.traffic, before);
       for (const [key, label] of labels) if (before.has(key)) expect(label).toBe(before.get(key));
       return [...labels.values()].flatMap((one) => one?.label.text ?? []);

@@ -20,9 +20,11 @@ import type { ClusterPlan, RowPlan } from './plan.ts';
 /** What is known of a seating before any node has a seat. */
 export type Frame = Required<Pick<Seating, 'room' | 'dividers' | 'sides' | 'button'>>;
 
-const [CLIENT_RADIUS, SERVER_RADIUS] = [27, 37];
+const CLIENT_RADIUS = 27;
+const SERVER_RADIUS = 37;
 /** The width of a client's buttons, after it and before it. */
-const [WIDE, NARROW] = [204, 124];
+const WIDE = 204;
+const NARROW = 124;
 const GAP = 11;
 
 export function seatInRows(rows: readonly RowPlan[], plan: ClusterPlan, frame: Frame): Seating {

@@ -56,7 +56,8 @@ function adaptServer(look: NodeLook, lane: number, trace: Trace): NodeLook {
 const INKS = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
 const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'no result' } as const;
 /** A longer result would reach far into the cluster. */
-const [MAX_LENGTH, MAX_IN_ROW] = [16, 23];
+const MAX_LENGTH = 16;
+const MAX_IN_ROW = 23;
 
 function describeCall(call: Operation, trace: Trace, { shape }: Layout): Note {
   const { ended, outcome } = call;

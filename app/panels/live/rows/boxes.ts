@@ -157,7 +157,8 @@ export function layOutDividers(drawing: Drawing, { sides }: LiveFigure): Partiti
   return marks.flatMap((mark) => {
     const y = (mark.top + mark.bottom) / 2;
     const partition = all.find(({ started }) => started === mark.event)!;
-    const [cut, isDivider] = [asPartition(partition.wall), dividers.includes(partition)];
+    const cut = asPartition(partition.wall);
+    const isDivider = dividers.includes(partition);
     if (isDivider || dividesRows(drawing, cut, y)) {
       if (mark.label) drawing.placer.remove(mark.label);
       return { ...mark, top: y - 5, bottom: y + 5, label: null, isDivider };
@@ -183,7 +184,8 @@ function layOutCutLink(
   const names = cut.type === 'groups' && cut.groups.length === 2 ? cut.groups.flat() : [];
   const [upper, lower] = plot.rows.filter(({ name }) => names.includes(name));
   if (names.length !== 2 || !upper || !lower) return null;
-  const [left, y] = [Math.max(mark.left, plot.area.left), (mark.top + mark.bottom) / 2];
+  const left = Math.max(mark.left, plot.area.left);
+  const y = (mark.top + mark.bottom) / 2;
   const label = mark.label && { ...mark.label, text: `link ${upper.name}–${lower.name} cut` };
   return [
     { ...mark, top: y, bottom: y, label: label && { ...label, y: Math.min(label.y, y - 9) } },

@@ -74,7 +74,8 @@ export function planLiveFigure(run: OpenRecording, mode: Mode, before?: LiveFigu
   const window = isRolling ? followPresent(own) : own;
   const { view, pace } = window;
   const { episode } = view;
-  const [sides, steps] = [listLiveRows(run), listLiveSteps(view)];
+  const sides = listLiveRows(run);
+  const steps = listLiveSteps(view);
   const key = JSON.stringify([
     identifyView(view, mode),
     sides,
@@ -259,7 +260,8 @@ function createFocus(
   front: readonly Message[],
   chosen: readonly Message[],
 ): Focus {
-  const [strong, drawn] = [new Set(front), new Set(chosen)];
+  const strong = new Set(front);
+  const drawn = new Set(chosen);
   return {
     folding,
     chosen,

@@ -10,7 +10,8 @@ import { getFocus } from '../../../timeline/plot/focus.ts';
 
 const CROSS_SIZE = 10;
 /** Offsets from a cross to its text. */
-const [BESIDE, ABOVE] = [12, 16];
+const BESIDE = 12;
+const ABOVE = 16;
 
 /** Returns a cross for each folded try of a message that a crashed node has lost. */
 export function layOutCrosses(drawing: Drawing): Point[] {

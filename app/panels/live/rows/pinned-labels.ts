@@ -89,7 +89,8 @@ function sortByRoom<Arrow extends ArrowMark>(drawing: Drawing, arrows: readonly 
   const isCramped = ({ message, points, end }: Arrow): boolean => {
     const { cause, broadcast = [] } = messages[message] ?? {};
     if (broadcast.length < 2) return false;
-    const [start, tip] = [points[0]!.y, points.at(-1)!.y];
+    const start = points[0]!.y;
+    const tip = points.at(-1)!.y;
     const source = (cause && drawing.plot.rowOf(cause.span.sent)?.y) ?? start;
     return end === 'lost' || (source - start) * (tip - start) > 0;
   };
@@ -118,7 +119,8 @@ function findLabel(drawing: Drawing, arrow: WordedArrow, maxCost: number): LiveL
 
 /** Returns the part of a long arrow beside its client, where the servers' arrows do not reach. */
 function findClientEnd({ plot }: Drawing, arrow: ArrowMark): ArrowMark[] {
-  const [from, to] = [plot.rowOf(arrow.sent), plot.peerRowOf(arrow.sent)];
+  const from = plot.rowOf(arrow.sent);
+  const to = plot.peerRowOf(arrow.sent);
   const gaps = from && to ? Math.abs(from.row - to.row) : 0;
   if (gaps < 2 || arrow.end !== 'head' || arrow.points.length > 2) return [];
   const [a, b] = getSegment(arrow);

@@ -129,7 +129,8 @@ function findFoot(drawing: Drawing, { x, y }: Point, disc: Point): Point {
 /** Returns null if the step has another label now. */
 function movePlace(mark: StepMark, anchor: Point, label: string): StepPlace | null {
   if (label !== '' && label !== mark.step.label) return null;
-  const [dx, dy] = [anchor.x - mark.anchor.x, anchor.y - mark.anchor.y];
+  const dx = anchor.x - mark.anchor.x;
+  const dy = anchor.y - mark.anchor.y;
   const disc = { x: mark.x + dx, y: mark.y + dy, radius: STEP_RADIUS };
   return { disc, caption: label !== '' && mark.caption ? moveCaption(mark.caption, dx, dy) : null };
 }

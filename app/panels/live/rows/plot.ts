@@ -18,8 +18,10 @@ export interface Pose extends TimeView {
 export const FONT = { text: 15, name: 17 } as const;
 export const NAME_LEFT = 14;
 const MAX_GUTTER = 144;
-/** Room for the line above the lanes, and for the ticks below them. */
-const [TOP, BOTTOM] = [27, 28];
+/** Room for the line above the lanes. */
+const TOP = 27;
+/** Room for the ticks below the lanes. */
+const BOTTOM = 28;
 
 export function createLivePlot(figure: LiveFigure, pose: Pose, { width, height }: Size): Plot {
   const { traceIndex, arrangement, timeScale } = figure;

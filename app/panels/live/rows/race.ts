@@ -35,7 +35,9 @@ export function layOutBracket(
 ): MarginMark | null {
   const row = plot.rowOf(second);
   if (!row) return null;
-  const [left, right, top] = [plot.xOf(first), plot.xOf(second), row.ceiling - BRACKET_HEIGHT];
+  const left = plot.xOf(first);
+  const right = plot.xOf(second);
+  const top = row.ceiling - BRACKET_HEIGHT;
   placer.block({ left, right, top, bottom: row.ceiling });
   const path = [...line(left, row.ceiling, left, top), ...line(right, top, right, row.ceiling)];
   return { path, tone, label: { text: '', x: right, y: top, align: 'left' } };

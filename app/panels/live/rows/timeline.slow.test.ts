@@ -66,10 +66,8 @@ it('bounds the window of endless elections', () => {
 it('shows that a lease is renewed, which happens without a fact', () => {
   const player = playRandomRun('ring', 15, 2);
   const { bands } = look(player, unwrap(player.advance(8 * player.setup.pace)));
-  const [latest, expired] = [
-    Math.max(...bands.map(({ right }) => right)),
-    bands.filter(({ stance }) => stance === null),
-  ];
+  const latest = Math.max(...bands.map(({ right }) => right));
+  const expired = bands.filter(({ stance }) => stance === null);
   expect(expired.length).toBeGreaterThan(0);
   expect(expired.filter(({ right }) => right === latest)).toEqual([]);
 });

@@ -173,7 +173,8 @@ it('stops a message in flight before a partition', () => {
 });
 
 it('shows after a rewind what it showed at the time', () => {
-  const [then, later] = [play('raft', SPLIT), play('raft', [...SPLIT, 'heal', 500])];
+  const then = play('raft', SPLIT);
+  const later = play('raft', [...SPLIT, 'heal', 500]);
   const { arrows, steps, bars, bands } = look(then);
   expect(look(later, unwrap(later.look(then.view.at)))).toMatchObject({
     arrows,

@@ -13,7 +13,8 @@ import type { LiveScene } from './scene.ts';
 /** In pixels per millisecond. */
 const SPEED = 0.3;
 /** In milliseconds. */
-const [FADE, LONGEST_FRAME] = [200, 40];
+const FADE = 200;
+const LONGEST_FRAME = 40;
 
 /**
  * Returns `goal` itself once everything has arrived.
@@ -83,7 +84,8 @@ class Transition {
   }
 
   private moveDisc(from?: StepMark, to?: StepMark): StepMark | null {
-    const [mark, place] = [to ?? from, this.move(from, to)];
+    const mark = to ?? from;
+    const place = this.move(from, to);
     if (!mark || !place) return null;
     return to ? { ...to, ...place } : { ...mark, ...place, foot: place };
   }
@@ -126,7 +128,8 @@ class Transition {
     const start = from ? this.carry(from) : to;
     if (!start) return null;
     const opacity = this.fade(from, Boolean(to));
-    const [end, reach] = [to ?? start, SPEED * this.elapsed];
+    const end = to ?? start;
+    const reach = SPEED * this.elapsed;
     const rest = distance(start, end);
     if (rest > reach) this.hasArrived = false;
     const { x, y } = rest > reach ? between(start, end, reach / rest) : end;

@@ -24,7 +24,8 @@ export function useFrame(size: Size | null, showsAll: boolean): Frame | null {
     let shownAt = -Infinity;
     const schedule = (): void => drawOnNextFrame(update);
     const update = (): void => {
-      const [{ run, isPlaying }, { at, playing }] = [live.getState(), player.getState()];
+      const { run, isPlaying } = live.getState();
+      const { at, playing } = player.getState();
       const time = performance.now();
       if (!run) return;
       const isBusy = run !== seen || hasTasks();
@@ -34,7 +35,8 @@ export function useFrame(size: Size | null, showsAll: boolean): Frame | null {
         const now = prefersReducedMotion() ? null : time;
         const next = computeFrame({ run, at, size, showsAll, isPlaying, now }, last);
         if (next === last) return;
-        [last, shownAt] = [next, time];
+        last = next;
+        shownAt = time;
         setFrame(next);
         if (next.isMoving) schedule();
       } catch (thrown) {

@@ -17,9 +17,11 @@ function createRunStore() {
   let shownAt = 0;
   const subscribe = (changed: () => void) => {
     const update = (): void => {
-      const [next, now] = [live.getState().run, performance.now()];
+      const next = live.getState().run;
+      const now = performance.now();
       if (next === run || (player.getState().playing && now - shownAt < INTERVAL)) return;
-      [run, shownAt] = [next, now];
+      run = next;
+      shownAt = now;
       changed();
     };
     const stops = [live.subscribe(update), player.subscribe(update)];

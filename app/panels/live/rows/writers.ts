@@ -42,7 +42,8 @@ export function findWriter(traceIndex: TraceIndex, window: RunWindow): Writer | 
 }
 
 export function returnsTo({ trace }: TraceIndex, { span }: Message, writer: Writer): boolean {
-  const [from, to] = [trace.lane(span.sent), trace.peerLane(span.sent)];
+  const from = trace.lane(span.sent);
+  const to = trace.peerLane(span.sent);
   return to === writer.lane || (to === writer.broker && from !== writer.lane);
 }
 

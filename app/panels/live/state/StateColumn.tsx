@@ -34,8 +34,11 @@ export function StateColumn({ run, places, hasNames, layOut = layOutState }: Sta
 /** Most views bring only heartbeats, which change no state. */
 const StillSheet = memo(Sheet, (a, b) => JSON.stringify(a) === JSON.stringify(b));
 
-/** Heights in CSS pixels: of a log's cell with two lines, and of a line of text. */
-const [MAX_CELL, MIN_CELL, TEXT] = [46, 41, 18];
+/** The heights of a log's cell with two lines, in CSS pixels. */
+const MAX_CELL = 46;
+const MIN_CELL = 41;
+/** The height of a line of text. */
+const TEXT = 18;
 
 function Sheet(layout: StateLayout) {
   const { shape, title, heads, rows, dividers, pitch, columns, nameWidth } = layout;

@@ -20,7 +20,8 @@ export function StateDetails() {
 
 const Tables = memo(function Tables({ run }: { readonly run: OpenRecording }) {
   const { trace } = run;
-  const [table, event] = [findStoredData(trace), trace.length - 1];
+  const table = findStoredData(trace);
+  const event = trace.length - 1;
   if (table?.shape === 'ring') return <JobRingPanel run={run} event={event} table={table} />;
   if (table) return <Stores run={run} />;
   if (countLogs(trace) > 0) return <LogTable run={run} event={event} />;

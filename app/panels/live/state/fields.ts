@@ -28,7 +28,8 @@ export function describeEntries(run: OpenRecording, part: string, lines: number)
 
 /** Lists the values that a protocol shows on its lanes. */
 export function describeFields(run: OpenRecording, moment: Moment, lines: number): StateSheet {
-  const [shown, format] = [listShownRows(run), getFormatter(run.trace)];
+  const shown = listShownRows(run);
+  const format = getFormatter(run.trace);
   const rows = moment.nodes.flatMap((node, lane): StateRow[] => {
     const cells = shown
       .filter((one) => one.node === node.name)

@@ -18,7 +18,8 @@ function describeMaster({ master, live, jobs }: JobRing): StateRow[] {
   const total = live?.jobs ?? jobs.length;
   const done = total - jobs.filter((job) => job.done.length === 0).length;
   const heading = total === 0 ? 'no jobs yet' : `${done} of ${total} done`;
-  const [now, next] = [master.members.join(' '), (master.next ?? master.members).join(' ')];
+  const now = master.members.join(' ');
+  const next = (master.next ?? master.members).join(' ');
   const note = now === next ? '' : `${now} becomes ${next}`;
   return [{ lane: master.lane, heading, cells: [], note }];
 }
@@ -44,7 +45,8 @@ function describeMember(
 function listHolders({ lists, master }: JobRing, job: Job): readonly (string | undefined)[] {
   if (getJobState(job) !== 'waits') return [...job.done, job.runs];
   // During a resize, a member that takes part first catches up under the old list.
-  const [old, owner] = [lists[0]?.owners[job.hour], lists.at(-1)?.owners[job.hour]];
+  const old = lists[0]?.owners[job.hour];
+  const owner = lists.at(-1)?.owners[job.hour];
   const catchesUp = master?.next && master.phase === 2 && job.number <= master.syncTo;
   return [
     catchesUp && old && !master.heard.includes(old) && master.next.includes(old) ? old : owner,

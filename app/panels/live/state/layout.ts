@@ -42,7 +42,10 @@ export interface ColumnCell extends Size {
 
 /** Sizes in CSS pixels, as in the style sheet. A cell's width includes its gap. */
 const CELL_WIDTHS = { logs: 60, values: 80, jobs: 40, terms: 24 };
-const [PADDING, LINE, NOTE, DIVIDER] = [24, 32, 20, 12];
+const PADDING = 24;
+const LINE = 32;
+const NOTE = 20;
+const DIVIDER = 12;
 const NAME_SIZE = 16;
 const NAME_GAP = 13;
 export const TITLE_HEIGHT = 26;
@@ -67,7 +70,8 @@ export function layOutState(
   const keepsPlaces = !hasNames || (sheet.shape === 'fields' && height >= MIN_ALIGNED_HEIGHT);
   const own = keepsPlaces ? places : spreadRows(sheet, places, height);
   const rows = sheet.rows.flatMap((row) => {
-    const [y, node] = [own.rows.get(row.lane), moment.nodes[row.lane]];
+    const y = own.rows.get(row.lane);
+    const node = moment.nodes[row.lane];
     return y === undefined || !node ? [] : { ...row, y, name: node.name, isDown: node.down };
   });
   return {

@@ -50,7 +50,8 @@ export function getTerm(log: Log, index: number): Json | undefined {
 /** True if an entry repeats the client's request of the entry before it, in the same term. */
 export function isRetry(log: Log, index: number): boolean {
   const getRequest = (at: number) => getFields(getFields(getEntry(log, at))['command'] ?? null);
-  const [request, before] = [getRequest(index), getRequest(index - 1)];
+  const request = getRequest(index);
+  const before = getRequest(index - 1);
   return (
     request['sequenceNum'] !== undefined &&
     request['sequenceNum'] === before['sequenceNum'] &&

@@ -84,7 +84,8 @@ function listServers({ nodes }: Moment): Server[] {
     const fields = readServer(part);
     const first = getFirstIndex(fields);
     const committed = Math.max(first - 1, fields.commitIndex ?? 0);
-    const [isLeader, isRunning] = [part.value === 'leader', !down && !paused];
+    const isLeader = part.value === 'leader';
+    const isRunning = !down && !paused;
     return { lane, name, isLeader, isRunning, fields, first, entries: fields.log, committed };
   });
 }
@@ -126,7 +127,8 @@ const USUAL_LAG = 2;
 /** Returns '' unless the follower has a conflicting entry, or has fallen behind. */
 function describeRepair(leader: Server, follower: Server): string {
   const { matchIndex, nextIndex } = leader.fields;
-  const [next, last] = [nextIndex[follower.name], getLastIndex(follower)];
+  const next = nextIndex[follower.name];
+  const last = getLastIndex(follower);
   if (next === undefined) return '';
   const isComparable = last >= Math.max(leader.first, follower.first);
   const hasConflict = isComparable && getTerm(leader, last) !== getTerm(follower, last);
@@ -136,7 +138,8 @@ function describeRepair(leader: Server, follower: Server): string {
 }
 
 function describeColumn(log: Log, column: LogColumn): StateCell {
-  const [from, to] = [column.from, Math.min(column.to, getLastIndex(log))];
+  const from = column.from;
+  const to = Math.min(column.to, getLastIndex(log));
   if (to < from) return FREE;
   const range = formatRange({ from, to });
   if (to < log.first) return { text: 'snap', description: `${range}: in the snapshot` };

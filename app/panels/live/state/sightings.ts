@@ -49,7 +49,8 @@ function readWatch(
   commits: readonly CommitFact[],
 ): Sightings | null {
   // A chained watch wants every state of its job. Any other watch starts at the present value.
-  const [chained, plain] = [`state in ${key}`, `watch of ${key}`];
+  const chained = `state in ${key}`;
+  const plain = `watch of ${key}`;
   const sent: CommitFact[] = [];
   let watch: { seen: Set<CommitFact>; from: number } | null = null;
   for (let index = 0; index < trace.length; index++) {

@@ -38,7 +38,8 @@ it('shows only the open step, without later steps or the verdict', () => {
   const options = { width: 1280, title: true, steps: true, legend: false, frames };
   const draw = (of: 'screen' | 'figure') =>
     renderSvg(createImage(run, state, { ...options, of }), colors);
-  const [frame, figure] = [draw('screen'), draw('figure')];
+  const frame = draw('screen');
+  const figure = draw('figure');
   expect(frame).toContain(stripMarkup(first!.text));
   for (const words of [stripMarkup(later.at(-1)!.text), describeVerdict(run.verdicts[0]!)]) {
     expect(figure).toContain(words);

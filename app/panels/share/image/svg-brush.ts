@@ -66,7 +66,8 @@ export function svgBrush({ width, height }: SvgSize): SvgBrush {
   let now: Omit<BrushState, keyof Pen> = START;
   let clipIds = 0;
   const at = (x: number, y: number): string => {
-    const [cos, sin] = [Math.cos(now.turn), Math.sin(now.turn)];
+    const cos = Math.cos(now.turn);
+    const sin = Math.sin(now.turn);
     return `${px(now.x + x * cos - y * sin)} ${px(now.y + x * sin + y * cos)}`;
   };
   const add = (...pieces: string[]): void => void path.push(...pieces);
@@ -116,7 +117,8 @@ export function svgBrush({ width, height }: SvgSize): SvgBrush {
 }
 
 function buildDocument(title: string, elements: readonly string[], size: SvgSize): string {
-  const [width, height] = [px(size.width), px(size.height)];
+  const width = px(size.width);
+  const height = px(size.height);
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"` +
       ` viewBox="0 0 ${width} ${height}" role="img">`,

@@ -43,7 +43,8 @@ function findEnd(letter: string, values: readonly number[], pen: Point): Point {
 /** Finds the centre as in the SVG specification, appendix B.2.4, and returns points up to `to`. */
 function sampleArc(from: Point, to: Point, values: readonly number[]): Point[] {
   const [radius = 0, , , isLarge, isClockwise] = values;
-  const [dx, dy] = [(to.x - from.x) / 2, (to.y - from.y) / 2];
+  const dx = (to.x - from.x) / 2;
+  const dy = (to.y - from.y) / 2;
   const side = isLarge === isClockwise ? -1 : 1;
   const offset = side * Math.sqrt(Math.max(0, radius ** 2 / (dx ** 2 + dy ** 2) - 1));
   const centre = { x: from.x + dx - offset * dy, y: from.y + dy + offset * dx };

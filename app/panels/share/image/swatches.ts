@@ -21,10 +21,14 @@ export function placeLegend(
   items: readonly ImageLegendItem[],
   width: number,
 ): readonly PlacedItem[] {
-  let [x, y] = [0, 0];
+  let x = 0;
+  let y = 0;
   return items.map((item) => {
     const needed = SWATCH.width + 6 + textWidth(item.label, 'words') + 18;
-    if (x > 0 && x + needed > width) [x, y] = [0, y + LINE];
+    if (x > 0 && x + needed > width) {
+      x = 0;
+      y = y + LINE;
+    }
     const placed = { ...item, x, y };
     x += needed;
     return placed;

@@ -84,7 +84,8 @@ function paintRow(
     paintCell(brush, getBox(0, covered), cell, palette);
   }
   indexes.forEach((index, place) => {
-    const [cell, box] = [cells[first + place], getBox(place)];
+    const cell = cells[first + place];
+    const box = getBox(place);
     if (cell && place >= covered) paintCell(brush, box, cell, palette);
     const mark = `${matchIndex === index ? '●' : ''}${nextIndex === index ? '↑' : ''}`;
     if (mark !== '') write(brush, mark, { ...style, x: box.left + 3, y: box.bottom + 9 });

@@ -16,7 +16,9 @@ import { fitText } from './image-text.ts';
 
 type Sheet = StateLayout & Size;
 
-const [EDGE, GAP, LINE] = [12, 4, 18];
+const EDGE = 12;
+const GAP = 4;
+const LINE = 18;
 const CELL_HEIGHTS = { logs: 46, values: 36, jobs: 36, fields: 36 };
 
 /** Returns null if no node has a state. */
@@ -62,7 +64,8 @@ function getCellBox(sheet: Sheet, { y, cells, heading, note }: PlacedRow, place:
       bottom - top - 2,
     );
   }
-  const [above, below] = [heading ? LINE : 0, note ? LINE : 0];
+  const above = heading ? LINE : 0;
+  const below = note ? LINE : 0;
   const lines = Math.ceil(cells.length / columns);
   const down = Math.min(CELL_HEIGHTS[shape] + GAP, Math.max(LINE, (pitch - above - below) / lines));
   // A single value may be a whole entry.
@@ -90,7 +93,8 @@ function paintRow(brush: Brush, sheet: Sheet, row: PlacedRow, palette: Palette):
     align: 'left',
   } as const;
   drawLabel(brush, title, { face: 'value', color: isDown ? bad : ink });
-  const [top, bottom] = [boxes[0]?.top ?? y, boxes.at(-1)?.bottom ?? y];
+  const top = boxes[0]?.top ?? y;
+  const bottom = boxes.at(-1)?.bottom ?? y;
   drawLabel(brush, toLabel(heading, top - LINE / 2), { face: 'value', color: ink });
   drawLabel(brush, toLabel(note, bottom + LINE / 2 + 2), {
     face: 'words',

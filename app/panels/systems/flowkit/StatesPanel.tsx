@@ -183,6 +183,7 @@ function ItemTable({ trace, table, things }: ItemTableProps) {
 
 /** Uses percentages, because the diagram scales to the available space. */
 function toStyle({ x, y, width, height }: Box): CSSProperties {
-  const [left, top] = [`${(100 * x) / WIDTH}%`, `${(100 * y) / HEIGHT}%`];
+  const left = `${(100 * x) / WIDTH}%`;
+  const top = `${(100 * y) / HEIGHT}%`;
   return { left, top, width: `${(100 * width) / WIDTH}%`, height: `${(100 * height) / HEIGHT}%` };
 }

@@ -28,7 +28,8 @@ export function layOutBoxes({ rows }: StateGraph): readonly Box[] {
   return rows.flatMap((states, row) => {
     const width = (WIDTH - 2 - GAP * (states.length - 1)) / states.length;
     return states.map((state, place) => {
-      const [x, y] = [1 + place * (width + GAP), TOP + row * (BOX_HEIGHT + between)];
+      const x = 1 + place * (width + GAP);
+      const y = TOP + row * (BOX_HEIGHT + between);
       return { state, x, y, width, height: BOX_HEIGHT };
     });
   });
@@ -38,14 +39,16 @@ export function layOutBoxes({ rows }: StateGraph): readonly Box[] {
 export function layOutLines({ rows, moves }: StateGraph): readonly string[] {
   const boxes = new Map(layOutBoxes({ rows, moves }).map((box) => [box.state, box]));
   return moves.flatMap(([from, to]) => {
-    const [a, b] = [boxes.get(from), boxes.get(to)];
+    const a = boxes.get(from);
+    const b = boxes.get(to);
     return a && b ? lineBetween(a, b) : [];
   });
 }
 
 function lineBetween(a: Box, b: Box): string {
   if (a.y === b.y) return a.x < b.x ? forwardPath(a, b) : backwardPath(a, b);
-  const [below, start] = [a.y < b.y, getCentre(a)];
+  const below = a.y < b.y;
+  const start = getCentre(a);
   const [y1, y2] = below ? [a.y + a.height, b.y - 3] : [a.y, b.y + b.height + 3];
   // The line is vertical if the boxes are aligned.
   const isAbove = start > b.x && start < b.x + b.width;

@@ -66,7 +66,8 @@ function findAdoption(trace: Trace, { node, version }: Adoption, until: number):
 function describePending(rank: ReturnType<typeof readRank>): readonly string[] {
   const queue = rank.setroot_queue;
   const parked = Object.keys(rank.transaction_requests).length;
-  const [queued, waiters] = [rank.ready.length, rank.wait_version_list.length];
+  const queued = rank.ready.length;
+  const waiters = rank.wait_version_list.length;
   return [
     Array.isArray(queue) ? `setroot paused, ${queue.length} held back` : '',
     queued === 0 ? '' : `${count(queued, 'commit')} queued`,

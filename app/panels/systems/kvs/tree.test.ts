@@ -46,7 +46,8 @@ it.each([
 
 it('shares unchanged objects, and creates new ones above a change', () => {
   const refs = (time: number) => new Map(rowsAt(time, 0).map(({ key, ref }) => [key, ref]));
-  const [before, after] = [refs(0), refs(12)];
+  const before = refs(0);
+  const after = refs(12);
   expect(after.get('.')).toMatch(/^[0-9a-f]{4}$/);
   expect(after.get('.')).not.toBe(before.get('.'));
   expect(after.get('job')).not.toBe(before.get('job'));

@@ -40,10 +40,8 @@ describe('servers on a ring', () => {
 });
 
 it('outlines one server with a circle, and two with a single loop', () => {
-  const [a, b] = [
-    { x: 50, y: 50 },
-    { x: 100, y: 50 },
-  ];
+  const a = { x: 50, y: 50 };
+  const b = { x: 100, y: 50 };
   expect(outlinePath([a], 10)).toBe('M40.0 50.0 A10 10 0 0 1 60.0 50.0 A10 10 0 0 1 40.0 50.0Z');
   expect(outlinePath([b, a], 10)).toBe(
     'M50.0 40.0 L100.0 40.0 A10 10 0 0 1 100.0 60.0 L50.0 60.0 A10 10 0 0 1 50.0 40.0Z',

@@ -44,10 +44,15 @@ export function chooseOrder(
     return apart.reduce((sum, isApart) => sum + cutsBy(isApart), 0);
   };
   if (servers > MAX_PERMUTED || apart.length === 0) return nodeOrder;
-  let [best, least] = [nodeOrder, cuts(nodeOrder)];
+  let best = nodeOrder;
+  let least = cuts(nodeOrder);
   for (const order of listPermutations(nodeOrder.slice(1))) {
-    const [candidate, number] = [[0, ...order], cuts([0, ...order])];
-    if (number < least) [best, least] = [candidate, number];
+    const candidate = [0, ...order];
+    const number = cuts([0, ...order]);
+    if (number < least) {
+      best = candidate;
+      least = number;
+    }
   }
   return best;
 }
@@ -92,7 +97,8 @@ export function placeOnRing(order: readonly number[]): readonly Point[] {
 
 /** Scales values to an interval. If they are all equal, they map to its midpoint. */
 function createScale(values: readonly number[], from: number, until: number) {
-  const [least, most] = [Math.min(...values), Math.max(...values)];
+  const least = Math.min(...values);
+  const most = Math.max(...values);
   if (most - least < 1e-6) return () => (from + until) / 2;
   return (value: number) => from + ((value - least) / (most - least)) * (until - from);
 }
@@ -104,10 +110,8 @@ export function outlinePath(points: readonly Point[], radius: number): string {
   if (!first) return '';
   const arc = `A${radius} ${radius} 0 0 1`;
   if (hull.length === 1) {
-    const [left, right] = [
-      { x: first.x - radius, y: first.y },
-      { x: first.x + radius, y: first.y },
-    ];
+    const left = { x: first.x - radius, y: first.y };
+    const right = { x: first.x + radius, y: first.y };
     return `M${formatPoint(left)} ${arc} ${formatPoint(right)} ${arc} ${formatPoint(left)}Z`;
   }
   const sides = hull.map((a, place) => {

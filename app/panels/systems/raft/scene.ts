@@ -123,7 +123,8 @@ function layOutCuts(
 
 /** Places a title above an upper server or below a lower one, within the diagram. */
 function placeTitle({ x, y }: Point = { x: WIDTH / 2, y: 0 }): Point {
-  const [half, away] = [52, 48];
+  const half = 52;
+  const away = 48;
   const across = Math.max(half, Math.min(WIDTH - half, x));
   return { x: across, y: y < HEIGHT / 2 ? y - away : y + away };
 }

@@ -139,7 +139,8 @@ function computeSectors(
   const radius = RADII.band - list * (BAND + 2);
   return (starts.length === 0 ? [1] : starts).map((from, place) => {
     const next = starts[place + 1] ?? (starts[0] ?? 1) + hours;
-    const [begin, end] = [toAngle(from - 0.5), toAngle(next - 0.5)];
+    const begin = toAngle(from - 0.5);
+    const end = toAngle(next - 0.5);
     const gap = Math.min(0.012, (end - begin) / 4);
     const owner = owners[from] ?? '';
     const hasRoom = owner.length <= SHORT && (end - begin) * radius > 8 * owner.length + 8;

@@ -102,7 +102,8 @@ function rangePath(circle: Circle, { after, upto }: Arc): string {
   const length = after === upto ? ID_COUNT : (upto - after + ID_COUNT) % ID_COUNT;
   const turn = (length / ID_COUNT) * 2 * Math.PI;
   const gap = Math.min(GAP, turn / 3);
-  const [from, until] = [toAngle(after) + gap, toAngle(after) + turn - gap / 3];
+  const from = toAngle(after) + gap;
+  const until = toAngle(after) + turn - gap / 3;
   return arcPath(circle, from, until);
 }
 
@@ -134,7 +135,8 @@ function separateLabels<S extends LabelledPoint>(spots: readonly S[]): readonly 
 }
 
 function isBeside(a: LabelledPoint, b: LabelledPoint): boolean {
-  const [left, right] = [getExtent(a), getExtent(b)];
+  const left = getExtent(a);
+  const right = getExtent(b);
   return left.from < right.until && right.from < left.until;
 }
 

@@ -12,7 +12,8 @@ import { computeRing, type HiveRing, type RingNode } from './ring.ts';
 import { computeStoreStep } from '../shared/store-step.ts';
 
 const car = hashToId('car');
-const [N1, N2] = [car + 100, car - 100];
+const N1 = car + 100;
+const N2 = car - 100;
 
 describe('the ring at an event', () => {
   const held = { entries: { car: { content: 'sedan', version: 1 } }, versions: { car: 1 } };
@@ -49,7 +50,8 @@ it('positions every node of a real run, including crashed ones', () => {
         ?.nodes ?? []
     );
   };
-  const [begun, ended] = [placesAt(run.trace.lastBefore(0)), placesAt(run.trace.length - 1)];
+  const begun = placesAt(run.trace.lastBefore(0));
+  const ended = placesAt(run.trace.length - 1);
   expect(ended.filter(({ state }) => state === 'down').length).toBeGreaterThan(0);
   expect(ended.map(({ id }) => id)).toEqual(begun.map(({ id }) => id));
   expect(new Set(ended.map(({ id }) => id)).size).toBe(ended.length);

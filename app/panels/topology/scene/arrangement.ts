@@ -117,7 +117,8 @@ export function withMoved(
     const { left, right, top, bottom } = findBand(seating, seat);
     const { x, y, commands } = seat;
     const reach = (extent: number): number => Math.max(seat.radius + HALO, extent);
-    const [before, behind] = [reach(x - (commands?.left ?? x)), reach((commands?.right ?? x) - x)];
+    const before = reach(x - (commands?.left ?? x));
+    const behind = reach((commands?.right ?? x) - x);
     return moveSeat(seat, {
       x: limit(put.x * room.width, left + before, right - behind),
       y: limit(put.y * room.height, top + reach(0), bottom - reach((commands?.bottom ?? y) - y)),

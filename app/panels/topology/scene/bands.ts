@@ -37,7 +37,8 @@ export const BUTTON_HEIGHT = 34;
 const NOTE = 22;
 const MIN_ELLIPSE_RADIUS = 13;
 /** The width of the clients' column, with and without buttons. */
-const [WIDE_COLUMN, COLUMN] = [152, 116];
+const WIDE_COLUMN = 152;
+const COLUMN = 116;
 
 /** Returns the width of the clients' column. */
 export function measureColumn({ room, clients, shared, commanded }: SeatingRules): number {
@@ -132,14 +133,16 @@ function seatOnEllipse({ lanes, box }: Band, radius: number, halfName: number): 
 
 /** Scales values so that they span a length around a middle. */
 function spread(values: readonly number[], middle: number, length: number): number[] {
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   if (high - low < 1e-6) return values.map(() => middle);
   return values.map((value) => middle + length * ((value - low) / (high - low) - 0.5));
 }
 
 /** Chooses the number of rows that gives the largest nodes. */
 function seatInGrid({ lanes, box }: Band, most: number): Seats {
-  const [width, height] = [box.right - box.left, box.bottom - box.top];
+  const width = box.right - box.left;
+  const height = box.bottom - box.top;
   const cells = lanes.map((_, index) => {
     return Math.min(height / (index + 1), width / Math.ceil(lanes.length / (index + 1)));
   });
@@ -155,12 +158,17 @@ function seatInGrid({ lanes, box }: Band, most: number): Seats {
   });
 }
 
-/** The heights of a client above its note, beside its note, and beside its button. */
-const [TALL, LOW, FLAT] = [120, 84, 30];
+/** The height of a client above its note. */
+const TALL = 120;
+/** The height of a client beside its note. */
+const LOW = 84;
+/** The height of a client beside its button. */
+const FLAT = 30;
 
 /** The clients keep away from the partitions, where the counts are. */
 function seatClients({ lanes, box }: Band, { room, commanded }: SeatingRules): Seats {
-  const [hasDividerAbove, hasDividerBelow] = [box.top > 0, box.bottom < room.height];
+  const hasDividerAbove = box.top > 0;
+  const hasDividerBelow = box.bottom < room.height;
   const top = box.top + (hasDividerAbove ? NOTE + 4 : 4);
   const bottom = box.bottom - (hasDividerBelow ? NOTE + 4 : 4);
   const area = bottom - top >= FLAT * lanes.length ? { ...box, top, bottom } : box;
@@ -179,7 +187,8 @@ function seatClients({ lanes, box }: Band, { room, commanded }: SeatingRules): S
 }
 
 function seatClient(top: number, height: number, right: number): Seat & { commands: Box } {
-  const [left, bottom] = [8, top + height - 2];
+  const left = 8;
+  const bottom = top + height - 2;
   const commands = { left, right, top: bottom - BUTTON_HEIGHT, bottom };
   if (height === TALL)
     return { x: (left + right) / 2, y: top + 28, radius: 27, facing: 'below', commands };

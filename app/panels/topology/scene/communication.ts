@@ -63,7 +63,8 @@ function countPairs(trace: Trace, { messages: spans }: Spans): LanePair[] {
   const count = trace.nodes.length;
   const messages = new Map<number, number>();
   for (const { sent } of spans) {
-    const [lane, peer] = [trace.lane(sent), trace.peerLane(sent)];
+    const lane = trace.lane(sent);
+    const peer = trace.peerLane(sent);
     if (lane < 0 || peer < 0 || lane === peer) continue;
     const key = Math.min(lane, peer) * count + Math.max(lane, peer);
     messages.set(key, (messages.get(key) ?? 0) + 1);
@@ -96,7 +97,8 @@ function indexInboxes(trace: Trace): Communication['waiting'] {
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
     if (kind !== 'step' && kind !== 'take') continue;
-    const [cause, lane] = [trace.cause(index), trace.lane(index)];
+    const cause = trace.cause(index);
+    const lane = trace.lane(index);
     if (cause < 0 || trace.kind(cause) !== 'deliver' || trace.at(cause) === trace.at(index))
       continue;
     arrived[lane]?.push(cause);

@@ -20,7 +20,8 @@ describe('a message', () => {
         const span = spans.messages[n % spans.messages.length]!;
         const from = trace.at(span.from);
         const until = span.until < 0 ? trace.ends : trace.at(span.until);
-        const [early, late] = [from + (a % (until - from + 1)), from + (b % (until - from + 1))];
+        const early = from + (a % (until - from + 1));
+        const late = from + (b % (until - from + 1));
         const share = (at: number) => getProgress(trace, span, at, () => 0.4);
         expect(share(Math.min(early, late))).toBeLessThanOrEqual(share(Math.max(early, late)));
         expect(share(until)).toBe({ delivered: 1, lost: 0.4, underway: NEARLY }[span.fate]);
@@ -33,7 +34,8 @@ describe('a message', () => {
   it('moves in proportion to the time between two events', () => {
     const { trace, spans } = RUNS[0]!;
     const span = spans.messages.find(({ fate, delays }) => fate === 'delivered' && !delays[0])!;
-    const [from, until] = [trace.at(span.from), trace.at(span.until)];
+    const from = trace.at(span.from);
+    const until = trace.at(span.until);
     expect(getProgress(trace, span, from + (until - from) / 4, () => 0)).toBeCloseTo(0.25);
   });
 
@@ -46,13 +48,12 @@ describe('a message', () => {
 });
 
 describe('a curve', () => {
-  const [a, b] = [
-    { x: 100, y: 100, ...BODY },
-    { x: 400, y: 100, ...BODY },
-  ];
+  const a = { x: 100, y: 100, ...BODY };
+  const b = { x: 400, y: 100, ...BODY };
 
   it('keeps opposite directions apart', () => {
-    const [there, back] = [curveBetween(a, b, 0), curveBetween(b, a, 0)];
+    const there = curveBetween(a, b, 0);
+    const back = curveBetween(b, a, 0);
     expect(distance(pointOn(there, 0.5), pointOn(back, 0.5))).toBeGreaterThanOrEqual(6);
   });
 

@@ -38,7 +38,8 @@ export function curveBetween(a: Body, b: Body, bend: number): LinkCurve {
       Math.min(rim, (whole + 2 * body.radius - a.radius - b.radius) / 2),
     );
   };
-  const [leave, arrive] = [toRim(a), toRim(b)];
+  const leave = toRim(a);
+  const arrive = toRim(b);
   const side = bend === 0 ? KEEP_RIGHT : 0;
   return { start: shift(leave, right, side), over, end: shift(arrive, right, side) };
 }
@@ -58,13 +59,15 @@ export function pointOn({ start, over, end }: LinkCurve, fraction: number): Poin
 
 /** Returns the part of a curve up to a fraction. */
 export function trimCurve(curve: LinkCurve, fraction: number): LinkCurve {
-  const [start, end] = [pointOn(curve, 0), pointOn(curve, fraction)];
+  const start = pointOn(curve, 0);
+  const end = pointOn(curve, fraction);
   return { start, over: between(start, curve.over, fraction), end };
 }
 
 /** Returns the direction of travel, in radians. */
 export function headingOn({ start, over, end }: LinkCurve, fraction: number): number {
-  const [a, b] = [between(start, over, fraction), between(over, end, fraction)];
+  const a = between(start, over, fraction);
+  const b = between(over, end, fraction);
   return Math.atan2(b.y - a.y, b.x - a.x);
 }
 
@@ -85,11 +88,14 @@ export function getProgress(
   stopAt: (event: number) => number,
 ): number {
   const { delays, fate } = span;
-  let [from, passed] = [trace.at(span.from) as number, 0];
+  let from = trace.at(span.from) as number;
+  let passed = 0;
   for (const delay of delays) {
-    const [until, fraction] = [trace.at(delay), Math.max(passed, stopAt(delay))];
+    const until = trace.at(delay);
+    const fraction = Math.max(passed, stopAt(delay));
     if (at < until) return interpolate([from, until], at, [passed, fraction]);
-    [from, passed] = [until, fraction];
+    from = until;
+    passed = fraction;
   }
   if (span.due !== undefined)
     return interpolate([from, span.due], at, [passed, Math.max(passed, stopAt(-1))]);

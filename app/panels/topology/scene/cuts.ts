@@ -148,7 +148,8 @@ function clipLine({ normal, offset }: Line, { near, far, oneWay }: Sides, layout
   const ahead = { x: -normal.y, y: normal.x };
   const places = near.flatMap((a) =>
     far.map((b) => {
-      const [low, high] = [dot(at[a], normal), dot(at[b], normal)];
+      const low = dot(at[a], normal);
+      const high = dot(at[b], normal);
       const fraction = (offset - low) / (high - low);
       return dot(at[a], ahead) * (1 - fraction) + dot(at[b], ahead) * fraction;
     }),

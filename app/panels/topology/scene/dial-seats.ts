@@ -30,9 +30,12 @@ const MIN_RADIUS_WITH_JOBS = 72;
 const THIN = 12;
 /** On a smaller orbit, the members would touch the Master. */
 const MIN_ORBIT = 48;
-/** The widths outside the ring: a client with its button, and any other node. */
-const [CLIENT_WIDTH, NODE_WIDTH] = [122, 68];
-const [ROW, TALL_ROW] = [46, 78];
+/** The width of a client with its button, outside the ring. */
+const CLIENT_WIDTH = 122;
+/** The width of any other node outside the ring. */
+const NODE_WIDTH = 68;
+const ROW = 46;
+const TALL_ROW = 78;
 /** The height that a count and Heal take beside a partition. */
 const COUNT = 24;
 
@@ -62,7 +65,8 @@ function seatBand(band: Band, plan: DialPlan, rules: SeatingRules): DialSeats | 
   const margins = [seatAbove, seatOnLeft].flatMap((seat) => seat({ ...band, lanes }, rules) ?? []);
   const { seats, free } = greatest(margins, (one) => measureHalf(one.free, rules))!;
   const half = measureHalf(free, rules);
-  const [radius, width] = [limit(0.125 * half, 14, 29), limit(0.18 * half, 22, 42)];
+  const radius = limit(0.125 * half, 14, 29);
+  const width = limit(0.18 * half, 22, 42);
   const orbit = { centre: getCentre(free), radius: half - radius };
   if (orbit.radius < MIN_ORBIT) return null;
   const inside = orbit.radius - radius - 5 - width / 2;
@@ -146,7 +150,8 @@ function seatInRow({ lanes, box }: Band, { clients, commanded }: SeatingRules): 
     return [lane, { x, y: box.top + height / 2 + 2, radius, facing: 'below' }];
   });
   callers.forEach((lane, place) => {
-    const [left, radius] = [8 + place * CLIENT_WIDTH * scale, Math.min(17 * scale, height / 2 - 2)];
+    const left = 8 + place * CLIENT_WIDTH * scale;
+    const radius = Math.min(17 * scale, height / 2 - 2);
     const y = box.top + Math.min(32, height / 2 + 2);
     const commands = {
       left: left + 2 * radius + 5,

@@ -15,11 +15,13 @@ export function hitTest(
   reach = REACH,
 ) {
   const marks = [...losses, ...messages, ...queues];
-  let [found, least] = [null as number | null, reach];
+  let found = null as number | null;
+  let least = reach;
   for (const { event, at } of marks) {
     const away = distance(at, point);
     if (away >= least) continue;
-    [found, least] = [event, away];
+    found = event;
+    least = away;
   }
   const partition = partitions.find(
     ({ from, to }) => distanceTo([from, to], point) < reach * PARTITION_SHARE,

@@ -51,10 +51,8 @@ describe('nodes', () => {
     ['large', 520, 16 + 14 + 14],
   ])('of %s size leave room for the lowest caption', (name, height, caption) => {
     const pairs = [0, 1, 2, 3, 4].map((lane) => pair(lane, lane + 1));
-    const [talk, room] = [
-      { pairs, callers: new Set<number>() },
-      { width: 600, height },
-    ];
+    const talk = { pairs, callers: new Set<number>() };
+    const room = { width: 600, height };
     const { at, size } = layOutNodes(groups('servers', 6), talk, 'ring', room);
     expect(size.name).toBe(name);
     expect(Math.round(at[3]!.y) + size.radius + 12 + caption).toBeLessThanOrEqual(height);

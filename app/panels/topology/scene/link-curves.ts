@@ -48,7 +48,8 @@ function chooseBend(layout: Layout, from: Body, to: Body): number {
   const others = layout.at.filter((body) => body !== from && body !== to && body.radius > 0);
   const passesEnd = from.isShared || to.isShared;
   const obstacles = [...listControls(layout), ...(passesEnd ? listDividerBoxes(layout) : [])];
-  const [near, far] = [findBand(layout, from), findBand(layout, to)];
+  const near = findBand(layout, from);
+  const far = findBand(layout, to);
   const area = {
     left: Math.min(near.left, far.left),
     right: layout.room.width,

@@ -70,11 +70,10 @@ export function listPartitions(stage: Stage, links: readonly LinkMark[]): Partit
   const cuts = links
     .filter(({ state }) => state === 'closed')
     .map(({ lanes: [a, b], curve }) => {
-      const [ahead, back] = [isCut(trace, moment, a, b), isCut(trace, moment, b, a)];
-      const [near, far] = [
-        pointOn(curve, ahead ? 0.45 : 0.55),
-        pointOn(curve, ahead ? 0.55 : 0.45),
-      ];
+      const ahead = isCut(trace, moment, a, b);
+      const back = isCut(trace, moment, b, a);
+      const near = pointOn(curve, ahead ? 0.45 : 0.55);
+      const far = pointOn(curve, ahead ? 0.55 : 0.45);
       const own = moment.partitions.find((one) =>
         isCut(trace, { partitions: [one] }, ahead ? a : b, ahead ? b : a),
       );
@@ -160,7 +159,8 @@ function listPairsInUse(stage: Stage): Pair[] {
 
 function getState({ trace, moment }: Stage, [a, b]: Pair): LinkMark['state'] {
   if (isCut(trace, moment, a, b) || isCut(trace, moment, b, a)) return 'closed';
-  const [one, other] = [trace.nodes[a]?.name, trace.nodes[b]?.name];
+  const one = trace.nodes[a]?.name;
+  const other = trace.nodes[b]?.name;
   for (const { kind, from } of moment.intervals) {
     const ends = [trace.lane(from), trace.peerLane(from)];
     if (kind === 'broken' && ends.includes(a) && ends.includes(b)) return 'broken';

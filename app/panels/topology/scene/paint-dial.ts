@@ -68,7 +68,8 @@ function paintJob(
   if (!job) return;
   const { raised, soft, accent, bad, ink, paper } = palette;
   const fill = { waits: raised, runs: accent, done: soft, twice: bad }[job.state];
-  const [text, side] = [`${job.number}`, 2 * radius];
+  const text = `${job.number}`;
+  const side = 2 * radius;
   const box = boxAround(centre, Math.max(side, textWidth(text, 'value') + 5), side);
   fillBox(brush, box, fill, radius);
   strokeBox(brush, box, { color: soft, width: 1.2 }, radius);

@@ -20,7 +20,8 @@ const SQUARE = 0.36;
 export function paintNode(brush: Brush, node: NodeMark, body: Body, palette: Palette): void {
   if (body.radius === 0) return;
   const { fill, edge, text } = chooseColors(node, palette);
-  const [box, corner] = [getBodyBox(body), body.radius * (node.isClient ? SQUARE : 1)];
+  const box = getBodyBox(body);
+  const corner = body.radius * (node.isClient ? SQUARE : 1);
   fillBox(brush, box, fill, corner);
   strokeBox(brush, box, { color: edge, ...chooseOutline(node) }, corner);
   const name = { ...fitName(node.name, body), x: body.x, y: body.y + 1, align: 'center' } as const;

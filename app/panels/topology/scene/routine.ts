@@ -3,8 +3,10 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { computeLabels } from '../../../model/figure/message-labels.ts';
 import type { Stage } from './scene.ts';
 
-/** Limits on the search for an equal message: events, and messages of its type on its link. */
-const [MAX_EVENTS, MAX_MESSAGES] = [800, 3];
+/** The search for an equal message reads at most this many events. */
+const MAX_EVENTS = 800;
+/** It compares at most this many messages of the same type on the same link. */
+const MAX_MESSAGES = 3;
 const MAX_CAUSES = 40;
 
 /** A client's retry is never routine. */
@@ -16,7 +18,7 @@ export function isRoutine({ trace, moment }: Stage, sent: number): boolean {
 }
 
 function isCausedByTimer(trace: Trace, sent: number): boolean {
-  for (let [event, steps] = [sent, 0]; event >= 0 && steps < MAX_CAUSES; steps++) {
+  for (let event = sent, steps = 0; event >= 0 && steps < MAX_CAUSES; steps++) {
     if (trace.kind(event) === 'timerFired') return true;
     event = trace.cause(event);
   }

@@ -94,7 +94,8 @@ it('a timer counts down and then disappears', () => {
     const { timers } = computeTraffic(worldAt(ELECTION, trace.lastBefore(at)), at);
     return timers.find(({ event }) => event === timer!.set)?.fraction;
   };
-  const [from, until] = [trace.at(timer!.set), trace.at(timer!.ended)];
+  const from = trace.at(timer!.set);
+  const until = trace.at(timer!.ended);
   expect(share(from)).toBeGreaterThan(share((from + until) / 2)!);
   expect(share(until)).toBeUndefined();
 });

@@ -115,7 +115,8 @@ export interface Stage {
  */
 export function createStage(run: OpenRecording, layout: Layout, event: number): Stage {
   const { trace, spans } = run;
-  const [moment, talk] = [getMoment(run, event), getCommunication(trace, spans)];
+  const moment = getMoment(run, event);
+  const talk = getCommunication(trace, spans);
   const looks = listLooks(trace, moment, talk.callers);
   const stage = { trace, spans, talk, layout, moment, event, looks };
   const ring = layout.dial && findJobRing(trace, moment);
@@ -220,7 +221,8 @@ function measureReach({ trace, moment, layout }: Stage, { sent }: MessageSpan): 
 
 function createMessageMark(stage: Stage, span: MessageSpan, at: number): MessageMark[] {
   const { trace, spans, layout } = stage;
-  const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
+  const lane = trace.lane(span.sent);
+  const peer = trace.peerLane(span.sent);
   const curve = getCurve(layout, lane, peer);
   if (!curve) return [];
   const fraction = getProgress(trace, span, at, (event) => getStopFraction(stage, span, event));
@@ -302,7 +304,8 @@ function listLosses(stage: Stage, at: number): LossMark[] {
     const age = timeScale.toAxis(at) - timeScale.toAxis(trace.at(span.until));
     const life = isExplained(stage, span.until) ? EXPLAINED * whole : whole;
     if (age >= life) continue;
-    const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
+    const lane = trace.lane(span.sent);
+    const peer = trace.peerLane(span.sent);
     const mark = createLossMark(stage, span, life === 0 ? 1 : 1 - age / life);
     if (mark) shown.set(lane * trace.nodes.length + peer, mark);
   }
@@ -337,7 +340,8 @@ function createTimerMark(
 ): TimerMark[] {
   const { set, lane, name } = timer;
   const length = getDuration(trace, timer);
-  const [look, pace] = [looks[lane], getWindow(trace)?.pace];
+  const look = looks[lane];
+  const pace = getWindow(trace)?.pace;
   if (!look?.hasTimers || (layout.at[lane]?.radius ?? 0) < MIN_RADIUS) return [];
   const most = pace ? ENDLESS_LIVE * pace : ENDLESS * trace.ends;
   if (length === null || length > most) return [];

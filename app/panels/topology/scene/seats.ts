@@ -133,7 +133,8 @@ export function findDivider({ dividers }: Seating, from: Place, to: Place): numb
 export function moveSeat<Moved extends Seat>(seat: Moved, { x, y }: Point): Moved {
   if (!seat.commands) return { ...seat, x, y };
   const { left, right, top, bottom } = seat.commands;
-  const [dx, dy] = [x - seat.x, y - seat.y];
+  const dx = x - seat.x;
+  const dy = y - seat.y;
   const commands = { left: left + dx, right: right + dx, top: top + dy, bottom: bottom + dy };
   return { ...seat, x, y, commands };
 }

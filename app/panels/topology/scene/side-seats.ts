@@ -54,7 +54,8 @@ export function seatOnSides(
 function seatShared(middle: number, rules: SeatingRules): Seats {
   const { room, shared, commanded } = rules;
   const pitch = Math.min(MAX_PITCH, room.height / shared.length);
-  const [radius, height] = [0.41 * pitch, shared.length * pitch];
+  const radius = 0.41 * pitch;
+  const height = shared.length * pitch;
   const top = limit(middle - height / 2, 0, room.height - height);
   const x = measureColumn(rules) - radius;
   return shared.map((lane, place) => {

@@ -5,8 +5,10 @@ import type { MessageMark } from './scene.ts';
 import { findBand, limit, listControls, type Layout } from './seats.ts';
 
 const MAX_MESSAGES = 80;
-/** The distance between two places, and their number in a row. */
-const [PITCH, ABREAST] = [14, 5];
+/** The distance between two places. */
+const PITCH = 14;
+/** The number of places in a row. */
+const ABREAST = 5;
 const RANKS = range(8 * ABREAST);
 
 /** A moving message makes way only for those that travel with it, so that it does not jump. */
@@ -39,7 +41,8 @@ function getPlace({ at, heading }: MessageMark, rank: number, layout: Layout): P
   const column = rank % ABREAST;
   const aside = PITCH * Math.ceil(column / 2) * (column % 2 === 1 ? 1 : -1);
   const back = PITCH * Math.floor(rank / ABREAST);
-  const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
+  const cos = Math.cos(heading);
+  const sin = Math.sin(heading);
   const { right, top, bottom } = findBand(layout, at);
   return {
     x: limit(at.x - aside * sin - back * cos, 6, right - 6),

@@ -76,7 +76,8 @@ async function copyLink(source: string): Promise<string> {
 
 function VersionNotices({ file, linked }: Pick<ControlsProps, 'file' | 'linked'>) {
   const { starter, courseLink } = linked;
-  const [base, draft] = [useStore(file.base), useStore(file.draft)];
+  const base = useStore(file.base);
+  const draft = useStore(file.draft);
   const hasChanged = draft !== null && draft !== starter && (base ?? starter) !== starter;
   return (
     <>

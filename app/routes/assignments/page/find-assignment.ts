@@ -24,7 +24,8 @@ export interface LinkedAssignment {
 /** @param packs the courses that this browser has stored */
 export function findAssignment(query: string, packs: readonly Pack[]): Result<LinkedAssignment> {
   const fields = new URLSearchParams(query);
-  const [name, linked] = [fields.get('open'), fields.get('code')];
+  const name = fields.get('open');
+  const linked = fields.get('code');
   const code = linked && upgradeCode(linked);
   const step = findStep(name, packs);
   if (code === null) {

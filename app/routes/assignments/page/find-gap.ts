@@ -3,7 +3,8 @@ import { GAP_COMMENT } from '../../../../sim-core/teaching/students-copy.ts';
 
 /** Returns the line below the gap's comment. If it is deleted, the starter shows its place. */
 export function findGap(text: string, starter: string): number {
-  const [lines, given] = [toLines(text), toLines(starter)];
+  const lines = toLines(text);
+  const given = toLines(starter);
   const marked = lines.findIndex(isGap);
   if (marked >= 0) return marked + 2;
   const above = given.slice(0, Math.max(0, given.findIndex(isGap))).findLast(Boolean) ?? '';

@@ -68,7 +68,8 @@ function Counterexample({ run, verdict }: ExploreTarget) {
     link.update({ search: isThorough ? 'further' : null, step: null });
   };
   const { found, is, trouble, stop } = useSearch<'shrink'>(search);
-  const [report, short] = [found.report ?? undefined, found.counterexamples?.[0]];
+  const report = found.report ?? undefined;
+  const short = found.counterexamples?.[0];
   const isRunning = is === 'running';
   // Block the task queue until this section has a run to show.
   const blocksQueue = isRunning && short === undefined;

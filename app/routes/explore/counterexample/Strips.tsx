@@ -23,7 +23,8 @@ export function Strips({ trace, marked, label }: StripsProps) {
     [trace, width],
   );
   const xs = marked.map((event) => eventToX(trace, event, width));
-  const [from, until] = [Math.min(...xs) - PADDING + 1, Math.max(...xs) + PADDING - 1];
+  const from = Math.min(...xs) - PADDING + 1;
+  const until = Math.max(...xs) + PADDING - 1;
   const height = trace.nodes.length * PITCH;
   return (
     <div className={styles['picture']}>
@@ -66,7 +67,8 @@ function createTickPath(
   const last = new Map<number, number>();
   let path = '';
   for (const event of events) {
-    const [lane, x] = [trace.lane(event), eventToX(trace, event, width)];
+    const lane = trace.lane(event);
+    const x = eventToX(trace, event, width);
     if (lane < 0 || last.get(lane) === x) continue;
     last.set(lane, x);
     path += `M${x} ${laneToY(lane) - reach}v${2 * reach}`;

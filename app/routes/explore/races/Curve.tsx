@@ -48,9 +48,11 @@ export function Curve({ run, verdict, chances, plot }: CurveProps) {
         </g>
       ))}
       {chances?.jumps.map(({ event, from, to }) => {
-        const [x, row] = [plot.xOf(event), plot.rowOf(event)];
+        const x = plot.xOf(event);
+        const row = plot.rowOf(event);
         if (!row || x < left || x > right) return null;
-        const [y1, y2] = [probabilityToY(Math.min(from, to)), CURVE.height + row.y - row.half];
+        const y1 = probabilityToY(Math.min(from, to));
+        const y2 = CURVE.height + row.y - row.half;
         return <line key={event} className={styles['plumb']} x1={x} x2={x} y1={y1} y2={y2} />;
       })}
       <polyline className={styles['line']} points={formatPoints(line)} />

@@ -85,7 +85,8 @@ function describeCurve(
   const { points, jumps, isOver, isExercised } = chances;
   if (!isExercised)
     return 'The claim was not exercised: its premise occurred in none of these runs.';
-  const [start = 0, end = 0] = [points[0]?.chance, points.at(-1)?.chance];
+  const start = points[0]?.chance ?? 0;
+  const end = points.at(-1)?.chance ?? 0;
   if (points.every(({ chance }) => chance === end)) {
     if (isObservation) return 'Every run ended the same way, from every starting point.';
     return `${end === 1 ? 'Every' : 'No'} run violated the claim, from any starting point.`;

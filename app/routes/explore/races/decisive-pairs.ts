@@ -96,7 +96,8 @@ function byTime(a: DecisiveRace, b: DecisiveRace): number {
 }
 
 function describeSwap(trace: Trace, { first, second }: DecisiveRace): string {
-  const [early, late] = [trace.event(first), trace.event(second)];
+  const early = trace.event(first);
+  const late = trace.event(second);
   const [one, other] = [late, early].map((it) => `${nameMessage(trace, it)} from ${it.peer}`);
   const before = one === other ? 'the previous one' : other;
   return `If ${late.node} receives ${one} before ${before}`;

@@ -34,11 +34,15 @@ export function focusOn(
     last = Math.min(trace.length - 1, last + Math.floor(maxEvents / 2));
   }
   for (const events of others) {
-    const [from, until] = [Math.min(first, ...events), Math.max(last, ...events)];
+    const from = Math.min(first, ...events);
+    const until = Math.max(last, ...events);
     const isNear = lengthOf(from, until) <= MAX_GROWTH * lengthOf(first, last);
     const isCheap = lengthOf(from, until) <= FREE_GROWTH * lengthOf(first, last);
     const fits = until - from <= maxEvents && (isNear || last - first < MIN_EVENTS);
-    if (fits || isCheap) [first, last] = [from, until];
+    if (fits || isCheap) {
+      first = from;
+      last = until;
+    }
   }
   return fitViewToEvents(trace, [first, last], 0.1, getOpeningAxis(run));
 }
@@ -52,7 +56,8 @@ export function fitViewToEvents(
 ): TimeView {
   const scale = getTimeScale(trace, axis);
   const positions = events.map((event) => scale.position(event));
-  const [from, until] = [Math.min(...positions), Math.max(...positions)];
+  const from = Math.min(...positions);
+  const until = Math.max(...positions);
   const more = Math.max(padding * (until - from), scale.minSpan);
   return clamp({ from: scale.at(from - more), until: scale.at(until + more) }, scale);
 }

@@ -44,14 +44,16 @@ export function layOutField(groups: readonly Group[], width: number, runs: numbe
 
 export function getCentre({ blocks, pitch }: Field, { block, index }: Dot): Point {
   const { left = 0, top = 0, rows = 1 } = blocks[block] ?? {};
-  const [column, row] = [Math.floor(index / rows), index % rows];
+  const column = Math.floor(index / rows);
+  const row = index % rows;
   return { x: left + (column + 0.5) * pitch, y: top + (row + 0.5) * pitch };
 }
 
 /** Returns the dot at a point, or null. */
 export function findDot({ blocks, pitch }: Field, { x, y }: Point): Dot | null {
   for (const [block, { group, left, top, rows }] of blocks.entries()) {
-    const [column, row] = [Math.floor((x - left) / pitch), Math.floor((y - top) / pitch)];
+    const column = Math.floor((x - left) / pitch);
+    const row = Math.floor((y - top) / pitch);
     const place = column * rows + row;
     if (column >= 0 && row >= 0 && row < rows && place < group.runs.length)
       return { block, index: place };

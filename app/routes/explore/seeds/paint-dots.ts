@@ -23,7 +23,8 @@ const STYLES: Readonly<Record<ClaimOutcome, DotStyle>> = {
 export function paintDots(brush: Brush, field: Field, palette: Palette): void {
   for (const ending of ENDINGS) {
     const { color, across, down, isRound } = STYLES[ending];
-    const [wide, high] = [across * field.pitch, down * field.pitch];
+    const wide = across * field.pitch;
+    const high = down * field.pitch;
     brush.fillStyle = palette[color];
     for (const [block, { group }] of field.blocks.entries()) {
       for (const [place, run] of group.runs.entries()) {

@@ -21,7 +21,8 @@ export function Coverage({ run }: ExploreTarget) {
   const { search, found, is, trouble, stop } = state;
   const { report } = found;
   const startButton = useRef<HTMLButtonElement>(null);
-  const [seeds, of] = [report?.seeds ?? 0, search?.seeds ?? SEEDS];
+  const seeds = report?.seeds ?? 0;
+  const of = search?.seeds ?? SEEDS;
   return (
     <Finding
       name="Coverage"

@@ -106,7 +106,8 @@ function listRows(
 ): ClaimRow[] {
   const kinds = new Map(claims.map(({ name, kind }) => [name, kind]));
   return [...kinds].map(([claim, kind]): ClaimRow => {
-    const [happened, words] = [guide?.happened?.[claim], guide?.claims?.[claim]];
+    const happened = guide?.happened?.[claim];
+    const words = guide?.claims?.[claim];
     const row = { claim, name: formatClaimName({ claim, kind, happened, words }) };
     const isObservation = observations.includes(claim);
     const run = found.find((one) => one.claim === claim);

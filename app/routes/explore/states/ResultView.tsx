@@ -107,7 +107,8 @@ function describeClaimResult(
   const { claim } = answer;
   const { guide } = subject;
   const kind = findKind(subject, claim);
-  const [happened, words] = [guide?.happened?.[claim], guide?.claims?.[claim]];
+  const happened = guide?.happened?.[claim];
+  const words = guide?.claims?.[claim];
   return [formatClaimName({ claim, kind, happened, words }), describeResult(answer, kind)];
 }
 

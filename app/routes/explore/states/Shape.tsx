@@ -124,7 +124,8 @@ const THREADS = [-0.9, -0.55, -0.3, -0.17, -0.07, 0.03, 0.12, 0.26, 0.42, 0.78];
 
 function createThread(offset: number): string {
   const middle = HEIGHT / 2;
-  const [x, y] = [225 + 30 * (1 - Math.abs(offset)) * Math.sin(9 * offset), middle + 54 * offset];
+  const x = 225 + 30 * (1 - Math.abs(offset)) * Math.sin(9 * offset);
+  const y = middle + 54 * offset;
   const tail = `S300 ${middle + 26 * offset} ${WIDTH - PADDING} ${middle + 22 * offset}`;
   return `M${PADDING} ${middle}C130 ${middle} ${x - 70} ${y} ${x} ${y}${tail}`;
 }

@@ -89,7 +89,8 @@ function listRows({ claims, tally }: SwarmState, props: SwarmResultsProps): Clai
   const { guide, observations } = subject;
   return claims.map((one) => {
     const { claim, outcome, summary } = concludeClaim(one, tally, configuration);
-    const [happened, words] = [guide?.happened?.[claim], guide?.claims?.[claim]];
+    const happened = guide?.happened?.[claim];
+    const words = guide?.claims?.[claim];
     const name = formatClaimName({ claim, kind: one.kind, happened, words });
     const is = outcome === 'violated' && observations.includes(claim) ? 'observation' : outcome;
     return { claim, name, summary, is };

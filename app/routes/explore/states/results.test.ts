@@ -67,7 +67,8 @@ describe('sampled seeds', () => {
   const once = (first: number) => ({ times: 1, first });
 
   it('count only if the run exercised and decided the claim', () => {
-    const [held, untested] = [run({ holds: once(1) }), run({ holds: once(2), tested: 0 })];
+    const held = run({ holds: once(1) });
+    const untested = run({ holds: once(2), tested: 0 });
     const undecided = run({ unknown: once(3) });
     expect(titles(addTallies(held, held), untested, undecided)).toEqual([
       'Never happened (sampled, 2 seeds)',

@@ -33,9 +33,12 @@ export function Header({ run }: { readonly run: OpenRun }) {
   const offersBug = !isChallenge && !isLive && spec.interventions.length === 0;
   const statusWidth = measureStatus(run, { replayed, offersBug });
   const fits = useMemo(() => computeBreakpoints(lesson, statusWidth), [lesson, statusWidth]);
-  const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
-  const [fitsAll, fitsPair] = [useMedia(fits.all), useMedia(fits.pair)];
-  const [fitsShortened, fitsTopic] = [useMedia(fits.shortenedPair), useMedia(fits.topic)];
+  const narrow = useMedia(NARROW);
+  const phone = useMedia(PHONE);
+  const fitsAll = useMedia(fits.all);
+  const fitsPair = useMedia(fits.pair);
+  const fitsShortened = useMedia(fits.shortenedPair);
+  const fitsTopic = useMedia(fits.topic);
   const tight = narrow && !fitsPair;
   const hasButtons = tight ? !phone : fitsShortened;
   const buttons = lesson.variants.length <= 3 && fitsAll ? 'all' : 'pair';

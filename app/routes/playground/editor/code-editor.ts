@@ -53,7 +53,8 @@ export class CodeEditor {
     parent.append(this.host);
     this.restore?.();
     return () => {
-      const [hadFocus, scroll] = [this.view.hasFocus, this.view.scrollSnapshot()];
+      const hadFocus = this.view.hasFocus;
+      const scroll = this.view.scrollSnapshot();
       this.restore = () => {
         this.view.dispatch({ effects: scroll });
         if (hadFocus) this.view.focus();
@@ -100,7 +101,8 @@ export class CodeEditor {
   /** Hides the text after a line. The handlers' `extension` must provide folding. */
   foldAfter(line: number): void {
     const { doc } = this.view.state;
-    const [from, to] = [doc.line(line).to, doc.length];
+    const from = doc.line(line).to;
+    const to = doc.length;
     if (from < to) this.view.dispatch({ effects: foldEffect.of({ from, to }) });
   }
 

@@ -26,7 +26,8 @@ const PACK: Pack = {
   ],
 };
 const STARTERS = listStarters([PACK]);
-const [OWN, PAXOS] = [getDraft('mine/bank-code'), getDraft('paxos')];
+const OWN = getDraft('mine/bank-code');
+const PAXOS = getDraft('paxos');
 const RUN = { variant: 'main', parameters: {}, interventions: [] };
 
 beforeEach(() => {

@@ -12,7 +12,9 @@ export function mergeDrafts(base: Drafts, mine: Drafts, theirs: Drafts): Drafts 
     keyOf: (draft) => JSON.stringify(draft),
     resolve: (_, draft) => draft,
   });
-  const [old, my, their] = [base.draft, mine.draft, theirs.draft];
+  const old = base.draft;
+  const my = mine.draft;
+  const their = theirs.draft;
   if (isSameData(their, old)) return { draft: my, earlier };
   if (isSameData(my, old) || hasSameContent(my, their)) return { draft: their, earlier };
   // Drafts of different courses cannot be merged. The draft that a tab switched to becomes current,

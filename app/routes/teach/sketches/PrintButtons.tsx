@@ -14,7 +14,8 @@ interface PrintProps {
 }
 
 export function PrintButtons({ step, hasSolutions }: PrintProps) {
-  const [title, texts] = [getSketchTitle(step), listSketchTexts(step)];
+  const title = getSketchTitle(step);
+  const texts = listSketchTexts(step);
   const printPart = (part: 'questions' | 'solutions'): void => {
     loadPrinter()
       .then(({ printWorksheet }) => printWorksheet({ title, texts, part }))

@@ -72,7 +72,8 @@ function isFrame({ traceIndex }: Drawing): boolean {
 /** Ticks of the logical axis: event numbers, as in the event table. */
 function computeLogicalTicks({ traceIndex, plot }: Drawing): Tick[] {
   const { area, view, timeScale } = plot;
-  const [from, until] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
+  const from = timeScale.toAxis(view.from);
+  const until = timeScale.toAxis(view.until);
   const count = Math.max(2, Math.floor((area.right - area.left) / TICK_SPACING));
   const step = Math.max(1, tickStep(from, until, count));
   const ticks: Tick[] = [];
@@ -102,7 +103,8 @@ function computeWarpedTicks(drawing: Drawing): Tick[] {
   const end = plot.axisEnd - (isFrame(drawing) || drawing.traceIndex.trace.data.isStepwise ? 1 : 0);
   const ticks: Tick[] = [];
   for (let x = area.left; x <= area.right; x += TICK_SPACING) {
-    const [before, after] = [plot.at(x - reach), plot.at(x + reach)];
+    const before = plot.at(x - reach);
+    const after = plot.at(x + reach);
     const at = findRoundestTime(Math.max(0, before), Math.min(after, end));
     const isWhole = (at ?? 0) % (unit.least === 0 ? 1 : unit.micros) === 0;
     if (at !== null && isWhole && plot.x(at) >= area.left)
@@ -170,7 +172,8 @@ function findBusyRanges(timeScale: TimeScale, { from, until }: TimeView): TimeVi
 export function layOutBreaks({ plot, traceIndex: { trace } }: Drawing): BreakMark[] {
   const { area, timeScale } = plot;
   return timeScale.breaks.flatMap(({ from, until }) => {
-    const [left, right] = [plot.x(from), plot.x(until)];
+    const left = plot.x(from);
+    const right = plot.x(until);
     if (right < area.left || left > area.right) return [];
     const within = { left: Math.max(left, area.left), right: Math.min(right, area.right) };
     const middle = (within.left + within.right) / 2;

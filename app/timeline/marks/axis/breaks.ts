@@ -48,7 +48,8 @@ function paintTear(brush: Brush, middle: number, { area, axis }: Plot, palette: 
   const steps = Math.round(((axis ?? area.bottom) - area.top) / 7);
   const edge = (x: number): Polyline =>
     Array.from({ length: steps + 1 }, (_, i) => ({ x: x + (i % 2) * 4 - 2, y: area.top + i * 7 }));
-  const [left, right] = [edge(middle - 4), edge(middle + 4)];
+  const left = edge(middle - 4);
+  const right = edge(middle + 4);
   fillPath(brush, [...left, ...right.toReversed()], palette.paper);
   for (const side of [left, right]) strokePath(brush, side, { color: palette.faint, width: 1 });
 }

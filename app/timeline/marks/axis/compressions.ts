@@ -71,7 +71,8 @@ function layOutCompressions({ plot, traceIndex }: Drawing): BreakMark[] {
     .filter(({ from, until }) => until - from > MIN_DURATION * (view.until - view.from))
     .sort((a, b) => b.until - b.from - (a.until - a.from))
     .flatMap(({ from, until }) => {
-      const [left, right] = [plot.x(from), plot.x(until)];
+      const left = plot.x(from);
+      const right = plot.x(until);
       const width = right - left;
       const isCut = from === view.from || until === view.until;
       if (

@@ -42,7 +42,8 @@ export const lasso = {
     const left = plot.xOf(from);
     const right = Math.max(left + LEG, plot.xOf(traceIndex.trace.length - 1));
     if (right < area.left || left > area.right) return null;
-    const [start, end] = [Math.max(left, area.left), Math.min(right, area.right)];
+    const start = Math.max(left, area.left);
+    const end = Math.min(right, area.right);
     // A label that would hide the whole arrow goes before it.
     const label = findFirst([text, SHORT_LABEL], (words): Label | null => {
       const width = textWidth(words, 'words');
@@ -76,7 +77,8 @@ export const lasso = {
   paintWords(brush: Brush, { lasso: mark }: LassoLayer, palette: Palette): void {
     if (!mark) return;
     const { left, right, top, label } = mark;
-    const [color, y] = [palette[mark.color], top + LEG];
+    const color = palette[mark.color];
+    const y = top + LEG;
     const path = [...line(right, y, right, top), ...line(left, top, left, y - 4)];
     strokePath(brush, path, { color, width: 2 });
     fillPath(

@@ -69,7 +69,8 @@ export const cycle = {
     const around =
       edges.length > MAX_ROUTED ? { area, boxes: [], paths: [] } : { area, boxes, paths };
     const routed = edges.flatMap(({ label }, index) => {
-      const [from, to] = [nodes[index], nodes[(index + 1) % nodes.length]];
+      const from = nodes[index];
+      const to = nodes[(index + 1) % nodes.length];
       if (!from || !to) return [];
       paths.push(routeArrow(from, to, around));
       return { begun: from.begun, isSelected: from.isSelected, label, path: paths.at(-1)! };
@@ -154,7 +155,8 @@ function layOutTransaction(drawing: Drawing, { from, name }: CycleEdge): Transac
   const margin = isVisible ? 10 : BEYOND;
   const clamp = (x: number) => Math.max(area.left - margin, Math.min(x, area.right + margin));
   const { top, bottom } = barBox(plot, row, getBarLevel(traceIndex, row, number));
-  const [left, right] = [clamp(start) - FRAME, clamp(end) + FRAME];
+  const left = clamp(start) - FRAME;
+  const right = clamp(end) + FRAME;
   const frame = { left, right, top: top - FRAME, bottom: bottom + FRAME };
   const text = shorten(name, TEXT.maxLength);
   const width = textWidth(text, 'words', TEXT.size) + 8;

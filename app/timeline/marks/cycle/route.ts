@@ -43,9 +43,11 @@ export function routeArrow(from: CycleNode, to: CycleNode, around: Surroundings)
 
 /** The best route is first. */
 function listRoutes(from: CycleNode, to: CycleNode, boxes: readonly Box[]): Polyline[] {
-  const [a, b] = [from.frame, to.frame];
+  const a = from.frame;
+  const b = to.frame;
   if (a.top === b.top) return [1, 2].map((height) => routeAlong(from, to, height));
-  const [across, around] = [listRoutesAcross(from, to), routeAround(a, b, boxes)];
+  const across = listRoutesAcross(from, to);
+  const around = routeAround(a, b, boxes);
   const gap = Math.max(a.top - b.bottom, b.top - a.bottom);
   return gap < MIN_GAP ? [around, ...across] : [...across, around];
 }
@@ -55,7 +57,8 @@ function routeAlong(from: CycleNode, to: CycleNode, height: number): Polyline {
   const isForward = from.frame.left < to.frame.left;
   const side = isForward ? 'bottom' : 'top';
   const [start, end] = isForward ? [0.7, 0.3] : [0.5, 0.7];
-  const [a, b] = [findPort(from, side, start), findPort(to, side, end)];
+  const a = findPort(from, side, start);
+  const b = findPort(to, side, end);
   const rise = height * (BEND.sameLane + Math.min(BEND.sameLane, distance(a, b) / 16));
   const y = isForward ? Math.max(a.y, b.y) + rise : Math.min(a.y, b.y) - rise;
   return sampleCurve([a, { x: a.x, y }, { x: b.x, y }, b]);
@@ -75,7 +78,9 @@ function listRoutesAcross(from: CycleNode, to: CycleNode): Polyline[] {
 
 /** A shallow line becomes steeper at its ends, so that it does not run along the bars. */
 function bendLine(a: Point, b: Point): Polyline {
-  const [dx, dy, length] = [b.x - a.x, b.y - a.y, Math.max(1, distance(a, b))];
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
+  const length = Math.max(1, distance(a, b));
   const bend = Math.min(BEND.most, Math.abs(dy) / 5, Math.max(BEND.least, length / 10)) / length;
   const across = Math.min(1 / 3, Math.abs(dy) / (3 * Math.abs(dx) + 1));
   const down = (1 - across) / 2;
@@ -90,7 +95,8 @@ function bendLine(a: Point, b: Point): Polyline {
 function routeAround(from: Box, to: Box, boxes: readonly Box[]): Polyline {
   const [side, sign] = from.top < to.top ? (['left', -1] as const) : (['right', 1] as const);
   const toEnd = (box: Box): Point => ({ x: box[side] + sign * GAP, y: (box.top + box.bottom) / 2 });
-  const [a, b] = [toEnd(from), toEnd(to)];
+  const a = toEnd(from);
+  const b = toEnd(to);
   const passed = boxes.filter(({ top, bottom }) => {
     return bottom > Math.min(a.y, b.y) && top < Math.max(a.y, b.y);
   });
@@ -111,7 +117,9 @@ function findPort({ frame, tag }: CycleNode, side: 'top' | 'bottom', fraction: n
 function sampleCurve([a, b, c, d]: readonly [Point, Point, Point, Point]): Polyline {
   return range(SEGMENTS + 1).map((step) => {
     const t = step / SEGMENTS;
-    const [ab, bc, cd] = [between(a, b, t), between(b, c, t), between(c, d, t)];
+    const ab = between(a, b, t);
+    const bc = between(b, c, t);
+    const cd = between(c, d, t);
     return between(between(ab, bc, t), between(bc, cd, t), t);
   });
 }

@@ -103,7 +103,8 @@ const FOLD_HEIGHT = 16;
 
 /** Returns the first event of each cell. The cells are fixed in time, so a pan refolds nothing. */
 function findCellEdges({ plot: { area, view, timeScale } }: Drawing): number[] {
-  const [from, until] = [timeScale.toAxis(view.from), timeScale.toAxis(view.until)];
+  const from = timeScale.toAxis(view.from);
+  const until = timeScale.toAxis(view.until);
   const cells = (area.right - area.left) / CELL;
   const width = (until - from) / cells;
   const first = Math.floor(from / width);
@@ -139,7 +140,8 @@ function foldNotes(
     marks.push(mark);
   };
   for (let cell = 1; cell < edges.length; cell++) {
-    const [start, end] = [before(events, edges[cell - 1]!), before(events, edges[cell]!)];
+    const start = before(events, edges[cell - 1]!);
+    const end = before(events, edges[cell]!);
     const isCrowded =
       end - start > 1 &&
       xOf(events[end - 1]!) - xOf(events[start]!) < 2 * RADIUS * (end - start - 1);

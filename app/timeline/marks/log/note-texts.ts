@@ -72,7 +72,8 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
 
 /** Returns the lines that fit on each side. The lane's own bars leave no room below it. */
 function countLines({ plot: { rows, area } }: Drawing, { row, y, floor }: Row) {
-  const [upper, lower] = [rows[row - 1], rows[row + 1]];
+  const upper = rows[row - 1];
+  const lower = rows[row + 1];
   const fit = (space: number): number =>
     Math.min(MAX_LINES, Math.floor((space - OFFSET.roomy + LINE_HEIGHT / 2) / LINE_HEIGHT));
   const above = fit(upper ? (y - upper.floor) * SHARE : y - area.top);

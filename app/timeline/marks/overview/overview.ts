@@ -32,7 +32,8 @@ const LOSS_TICK = 9;
 export const overview = {
   layOut(drawing: Drawing): OverviewMark | null {
     const { plot, traceIndex, furniture } = drawing;
-    const [omitsBars, { omitsMessages }] = [hasTooManyBars(drawing), getArrowLayout(drawing)];
+    const omitsBars = hasTooManyBars(drawing);
+    const { omitsMessages } = getArrowLayout(drawing);
     if (furniture === 'bare' || (!omitsBars && !omitsMessages)) return null;
     const activity = getActivity(traceIndex);
     const edges = divideView(plot.timeScale, plot.view, plot.area);

@@ -110,7 +110,8 @@ function layOutItem(drawing: Drawing, item: DrawnItem): Annotation | null {
   const { drawn, event } = item;
   if (drawn.shape === 'cut') return layOutCut(drawing, item, drawn.name);
   const { plot } = drawing;
-  const [row, x] = [plot.rowOf(event), plot.xOf(event)];
+  const row = plot.rowOf(event);
+  const x = plot.xOf(event);
   const isInView = x >= plot.area.left - 0.5 && x <= plot.area.right + 0.5;
   if (drawn.shape === 'quorum') return isInView ? layOutQuorum(drawing, item, drawn) : null;
   if (!row || row.folded) return null;

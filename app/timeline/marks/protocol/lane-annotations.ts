@@ -50,8 +50,10 @@ export function getSpanBox(drawing: Drawing, item: DrawnItem, row: Row): Box {
 /** The name is inside the bar if it fits, and otherwise beside it. */
 export function labelSpan(drawing: Drawing, name: string, box: Box, row: Row): Label | null {
   const { plot, placer } = drawing;
-  const [left, right] = [Math.max(box.left, plot.area.left), Math.min(box.right, plot.area.right)];
-  const [y, half] = [(box.top + box.bottom) / 2, (box.bottom - box.top) / 2];
+  const left = Math.max(box.left, plot.area.left);
+  const right = Math.min(box.right, plot.area.right);
+  const y = (box.top + box.bottom) / 2;
+  const half = (box.bottom - box.top) / 2;
   const room = right - left - textWidth(name, 'words');
   if (room >= 4 && half >= 6) {
     const label = { text: name, x: left + Math.min(12, room / 2), y, align: 'left' } as const;
@@ -73,13 +75,15 @@ export function layOutClock(
 ): Annotation {
   const { plot, placer, traceIndex } = drawing;
   const side = -getSpanSide(plot, row);
-  const [x, y] = [plot.xOf(event), row.y + side * (row.half + 8)];
+  const x = plot.xOf(event);
+  const y = row.y + side * (row.half + 8);
   const now = traceIndex.trace.at(event);
   // A line to a time that is out of view would point at nothing.
   const isInView =
     plot.visible.from <= reading + uncertainty && reading - uncertainty <= plot.visible.until;
   const getX = (at: number): number => clampX(plot, at === now || !isInView ? x : plot.x(at));
-  const [left, right] = [getX(reading - uncertainty), getX(reading + uncertainty)];
+  const left = getX(reading - uncertainty);
+  const right = getX(reading + uncertainty);
   placer.block({ left, right, top: y - 3, bottom: y + 3 });
   const bound = uncertainty > 0 ? ` ± ${formatRoundedTime(uncertainty)}` : '';
   const text = `clock ${Number((reading / 1000).toFixed(1))} ms${bound}`;

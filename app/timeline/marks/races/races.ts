@@ -46,7 +46,8 @@ export const races = {
   layOut({ plot, placer, races: shown }: Drawing): RaceMarks {
     const { left, right } = plot.area;
     const diamonds = [...new Set(shown.flatMap(raceEvents))].flatMap((event) => {
-      const [x, row] = [plot.xOf(event), plot.rowOf(event)];
+      const x = plot.xOf(event);
+      const row = plot.rowOf(event);
       return row && left <= x && x <= right ? [{ x, y: row.y }] : [];
     });
     const brackets: Bracket[] = [];
@@ -104,9 +105,12 @@ function raceEvents({ first, second }: DiagramRace): readonly number[] {
 
 /** Places a bracket at the nearest free level above or below its lane. */
 function layOutBracket(plot: Plot, race: DiagramRace, others: readonly Bracket[]): Bracket[] {
-  const [row, end] = [plot.rowOf(race.first), plot.rowOf(race.second)];
-  const [from, until] = [plot.xOf(race.first), plot.xOf(race.second)];
-  const [left, right] = [Math.max(from, plot.area.left), Math.min(until, plot.area.right)];
+  const row = plot.rowOf(race.first);
+  const end = plot.rowOf(race.second);
+  const from = plot.xOf(race.first);
+  const until = plot.xOf(race.second);
+  const left = Math.max(from, plot.area.left);
+  const right = Math.min(until, plot.area.right);
   if (race.letter === null || !row || !end || right < left) return [];
   const y = listLevels(plot, row).find((level) =>
     others.every(({ path: [, start, stop] }) => {

@@ -196,8 +196,11 @@ function paintBar(brush: Brush, bar: SpanBar, palette: Palette): void {
     fillTriangle(color, [right - CORNER, top], [right, top], [right, top + CORNER]);
   }
   if (moved !== 0) {
-    const [x, y, half] = [left + 4.5, (top + bottom) / 2, Math.min(4.5, (bottom - top) / 2)];
-    const [base, tip] = [x - 3 * moved, x + 3 * moved];
+    const x = left + 4.5;
+    const y = (top + bottom) / 2;
+    const half = Math.min(4.5, (bottom - top) / 2);
+    const base = x - 3 * moved;
+    const tip = x + 3 * moved;
     fillTriangle(palette.unknown, [base, y - half], [tip, y], [base, y + half]);
   }
   if (bar.folded > 0) fillBox(brush, { left, right, top: bottom + 1, bottom: bottom + 2 }, color);

@@ -182,7 +182,8 @@ function nest({ traceIndex }: Drawing, tree: SpanTree, request: NestingRequest):
     }
     levels = nestRest();
   }
-  const [opened, { size }] = [findOwner(selected), owners];
+  const opened = findOwner(selected);
+  const { size } = owners;
   for (const [span, owner] of owners) if (owner === opened) owners.delete(span);
   return { levels: owners.size < size ? nestRest() : levels, owners };
 }

@@ -48,7 +48,8 @@ const MAX_LATER_CHANGES = 6;
 /** Returns the time of the state that the verdict is about, or null if this is not its figure. */
 function findVerdictTime(drawing: Drawing): number | null {
   const { traceIndex, plot, verdicts } = drawing;
-  const [figure, verdict] = [getFigure(traceIndex.trace), verdicts[0]];
+  const figure = getFigure(traceIndex.trace);
+  const verdict = verdicts[0];
   if (!figure || figure.frame || !verdict || findFinalColumn(drawing)?.hasRoom) return null;
   const { from, until } = plot.visible;
   if (from > figure.window.from + 1 || until < figure.window.until - 1) return null;

@@ -70,7 +70,8 @@ function useGridScroll(active: number, rows: Parameters<typeof scrollTo>[3]) {
   const height = useSize(box)?.height ?? 0;
   const [scrolled, setScrolled] = useState(0);
   const { each, open } = rows;
-  const [row, extra] = [open?.row ?? -1, open?.extra ?? 0];
+  const row = open?.row ?? -1;
+  const extra = open?.extra ?? 0;
   // Runs before paint. Otherwise the rows at the new position would be missing for a frame.
   useLayoutEffect(() => {
     const scroller = box.current;

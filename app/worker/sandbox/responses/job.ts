@@ -61,7 +61,8 @@ function readCounterexample(value: unknown, { spec }: JobMessage): Counterexampl
   const run = readRun(parse(z.object({ run: z.unknown() }), value).run, spec);
   const { length } = run.trace;
   const steps = listOf(z.object({ event: integer('it', -1, length - 1), sentence: text }));
-  const [until, timing] = [integer('it', -1, length), z.optional(timingSchema)];
+  const until = integer('it', -1, length);
+  const timing = z.optional(timingSchema);
   const schema = z.object({ claim: word, steps, until, timing, test: text });
   return { ...parse(schema, value), run };
 }

@@ -175,7 +175,8 @@ function checkValues(
     return row;
   };
   for (let row = 0; row < starts.length - 1; row++) {
-    let [size, depth] = [1, 1];
+    let size = 1;
+    let depth = 1;
     for (const ref of refs.subarray(starts[row], starts[row + 1])) {
       const part = measure(ref);
       size += part.size;

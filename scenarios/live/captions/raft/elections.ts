@@ -119,7 +119,8 @@ export class Elections {
   tellWinner(event: TraceEvent, scene: Scene): Draft | null {
     const { node, index } = event;
     const term = readTerm(event);
-    const [rival, former] = [this.winners.get(term), this.lastWinner];
+    const rival = this.winners.get(term);
+    const former = this.lastWinner;
     this.winners.set(term, node);
     if (term === this.splitTerm) this.splitTerm = null;
     this.leaders.add(node);

@@ -48,7 +48,8 @@ export class Constants {
       this.isTrial = false;
       return [...candidates].every((one) => this.numbers.has(one)) ? reply : step();
     } finally {
-      [this.candidates, this.isTrial] = [null, false];
+      this.candidates = null;
+      this.isTrial = false;
     }
   }
 

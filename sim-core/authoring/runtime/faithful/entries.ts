@@ -103,7 +103,8 @@ export function setEntries(object: object, entries: readonly Entry[]): void {
 function setInstanceEntries(instance: object, entries: readonly Entry[]): void {
   const isField = ([key]: Entry): boolean => isOwnKey(String(key));
   const list = (tag: string) => entries.filter(([key]) => key === tag).map(([, item]) => item);
-  const [members, pairs] = [list(SET), list(MAP)];
+  const members = list(SET);
+  const pairs = list(MAP);
   if (isCollection(instance)) {
     setMembers(instance, [
       ...members.map((member): Entry => [member, null]),

@@ -79,7 +79,8 @@ export class Heap {
     for (const object of this.listReachable(own.map(find))) reached.add(object);
     this.foreign = new Set([...this.decoded].filter((object) => !reached.has(object)));
     for (const item of own) {
-      const [object, count] = [find(item), getStaying(item)];
+      const object = find(item);
+      const count = getStaying(item);
       if (count !== undefined && isCollection(object)) addAgain(object, count);
     }
     const follow = (item: Json): StayingMembers | null => {

@@ -313,7 +313,8 @@ describe('a difference that remains', () => {
     ['{ ...EMPTY }', /^a fails.* changes “EMPTY” in place, and its code uses that object again/],
     ['{ votes: [] }', /without an error/],
   ])('may be a reset of a changed initial state to %s', (reset, sentence) => {
-    const [outer, state] = ['const EMPTY = { votes: [] };', 'x: { ...EMPTY }'];
+    const outer = 'const EMPTY = { votes: [] };';
+    const state = 'x: { ...EMPTY }';
     const body = twoSteps(outer, state, 's.x.votes.push(1)', `s.x = ${reset}; return true`);
     expect(getVerdict(loadBody(body).run(), 'no-errors').sentence).toMatch(sentence);
   });

@@ -35,7 +35,8 @@ function keepStep<Asked extends Request, Reply extends StepReply | MachineReply>
   request: Asked,
   step: (site: Site, request: Asked) => Reply,
 ): Reply {
-  const [{ role, node }, { context, input }] = [site, request];
+  const { role, node } = site;
+  const { context, input } = request;
   // An invoked actor has neither the role's initial state nor its disk.
   const isActor = 'actor' in request;
   const isFirst =

@@ -114,7 +114,8 @@ export class SortedSteps {
   private tryNewForms(edge: Edge): boolean {
     const { request, tried } = edge;
     if (tried[0] === edge.contexts.all.length && tried[1] === edge.inputs.all.length) return true;
-    const [contexts, inputs] = [[...edge.contexts.all], [...edge.inputs.all]];
+    const contexts = [...edge.contexts.all];
+    const inputs = [...edge.inputs.all];
     edge.tried = [contexts.length, inputs.length];
     const describe = (reply: StepReply): string =>
       describeReply(request.context, reply, this.mayCrash(request.node));

@@ -228,7 +228,8 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
       parent.children.set(actor.name, actor);
       if (invocation === undefined) actor.status = 'stopped';
       else if (isRunning) actor.resume();
-      [actor.callId, actor.input] = [invocation?.callId ?? null, invocation?.input ?? null];
+      actor.callId = invocation?.callId ?? null;
+      actor.input = invocation?.input ?? null;
       if (invocation !== undefined) this.directory.register(actor);
       if (invocation === undefined || actor.chart === null) continue;
       this.see(invocation.context ?? null);

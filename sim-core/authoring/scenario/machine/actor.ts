@@ -69,9 +69,11 @@ export class Actor {
     identity: ActorIdentity,
     private readonly logic: ActorLogic,
   ) {
-    [this.name, this.parent] = [identity.name, identity.parent];
+    this.name = identity.name;
+    this.parent = identity.parent;
     this.reference = identity.reference;
-    [this.invoke, this.chart] = [identity.invoke, identity.chart];
+    this.invoke = identity.invoke;
+    this.chart = identity.chart;
   }
 
   /** Outermost first. */
@@ -82,7 +84,8 @@ export class Actor {
 
   /** Continues an actor that an earlier step has started. */
   resume(): void {
-    [this.status, this.isOpen] = ['running', true];
+    this.status = 'running';
+    this.isOpen = true;
   }
 
   launch(): void {

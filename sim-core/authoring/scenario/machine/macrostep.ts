@@ -90,7 +90,8 @@ function runAfter(environment: Environment, actor: Actor, action: ExecutableActi
   if (range === undefined) throw new Error('a delay must set a timer');
   actor.defer(() => {
     effects.slice(0, -1).forEach((effect, n) => step.emit(effect, lines[n + 1]));
-    const [timer, line = 0] = [parseDelayId(id, id), lines[effects.length]];
+    const timer = parseDelayId(id, id);
+    const line = lines[effects.length] ?? 0;
     const sent = { to: actor, event: { type: id } };
     if (actor.parent) delayed.schedule(actor, sent, { timer: timer.name, id, range }, line);
     else step.emit({ type: 'setTimer', params: { ...timer, range } }, line);

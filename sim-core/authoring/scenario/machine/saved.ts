@@ -78,7 +78,8 @@ export function storeActors(
   root: Actor,
   { delayed: events, durable, ties, systemIds, ghost }: Rest,
 ): MachineState {
-  const [{ state }, { saves }] = [root, declared];
+  const { state } = root;
+  const { saves } = declared;
   assert(state !== null, 'a machine has a state');
   const before = readState(state).context;
   const parcels = events.listParcels();
@@ -231,6 +232,7 @@ export function restoreState(
 }
 
 function describeState(state: MachineState): { value: Json; history?: Json } {
-  const [{ value }, history] = [readState(state), readHistory(state)];
+  const { value } = readState(state);
+  const history = readHistory(state);
   return Object.keys(getFields(history)).length > 0 ? { value, history } : { value };
 }

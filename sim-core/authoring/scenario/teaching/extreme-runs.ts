@@ -17,7 +17,8 @@ import { openTrace } from '../../../trace/trace.ts';
 import type { Build } from '../../program/program.ts';
 import { BARE_SPEC, createOutcomeCluster, hasOutcome, playRun, priceRun } from './sample.ts';
 
-const [MAX_RUNS, MAX_EVENTS] = [200, 8000];
+const MAX_RUNS = 200;
+const MAX_EVENTS = 8000;
 
 /** The link of a longer run would be unwieldy. */
 const MAX_STEPS = 500;
@@ -28,7 +29,8 @@ export function* findExtremeRuns(
   wanted: readonly number[],
 ): Computation<ReadonlyMap<number, Possibility>, never> {
   const found = new Map<number, Possibility>();
-  const [cluster, stepper] = [createOutcomeCluster(build), standardStepper()];
+  const cluster = createOutcomeCluster(build);
+  const stepper = standardStepper();
   let events = 0;
   for (let seed = 1; seed <= MAX_RUNS && events < MAX_EVENTS; seed++) {
     const open = wanted.filter((outcome) => !found.has(outcome));

@@ -135,7 +135,8 @@ function listKinds(pattern: Pattern | undefined): ClaimMemory['eventKinds'] {
 /** @param searched the claim whose memory the monitor keeps, during a search */
 function watchEvent(inner: Monitor, { pattern, unless }: RequiredEvent, searched?: Claim): Monitor {
   const memory = typeof searched?.memory === 'object' ? searched.memory : null;
-  let [seen, blockers] = [0, 0];
+  let seen = 0;
+  let blockers = 0;
   const hasOccurred = (): boolean => seen === countRequiredMatches(pattern);
   const isBlocked = (): boolean => !!unless && blockers === countRequiredMatches(unless);
   return {

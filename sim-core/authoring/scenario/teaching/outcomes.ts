@@ -77,7 +77,12 @@ export function toCondition(build: Build, outcome: number): UserClaim {
   const { line, outcomes } = getQuestion(build);
   const { text: title = '', usesHistory = false } = outcomes[outcome] ?? {};
   return {
-    ...{ id: `_outcome-${outcome}`, title, line, kind: 'atEnd', nodes: [], isTimed: false },
+    id: `_outcome-${outcome}`,
+    title,
+    line,
+    kind: 'atEnd',
+    nodes: [],
+    isTimed: false,
     usesHistory,
     build,
     index: claims.length + constraints.length + outcome,

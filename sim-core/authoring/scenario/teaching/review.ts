@@ -61,7 +61,8 @@ function checkQuestion(build: Build, seed: number): string[] {
 
 function findProblem(build: Build, { history, matches }: SampledRun): [string, string] | null {
   const { outcomes, line } = getQuestion(build);
-  const [question, lost] = [`the question${inLine(line)}`, 'so that run has no question'];
+  const question = `the question${inLine(line)}`;
+  const lost = 'so that run has no question';
   if (!history) return ['long', `there are too many events, ${lost}.`];
   if (!matches.ok) return ['error', `an outcome has an error, ${lost}. ${matches.error}`];
   if (matches.value.length === 0) {

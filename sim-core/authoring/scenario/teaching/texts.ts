@@ -30,7 +30,8 @@ export function findDeclaredLesson(built: readonly BuiltVariant[]): LessonDeclar
 
 /** Throws a `UsageError` for an unknown name. The data of any other protocol stays as it is. */
 export function addTexts(lesson: Lesson, built: readonly BuiltVariant[]): Lesson {
-  const [declared, asked] = [findDeclaredLesson(built), listAsked(built)];
+  const declared = findDeclaredLesson(built);
+  const asked = listAsked(built);
   const hasSteps = built.some(({ declaration }) => declaration.steps);
   if (!declared && asked.length === 0 && !hasSteps) return lesson;
   checkNames(built);

@@ -78,7 +78,8 @@ function assessRules(
   if (taken === null) return null;
   if ('cycle' in taken) return { fits: false, timing: describeConflict(taken.cycle) };
   let { times } = taken;
-  const [needed, { duration, isOpenEnded }] = [getItem(times, timeline.end), declaration];
+  const needed = getItem(times, timeline.end);
+  const { duration, isOpenEnded } = declaration;
   if (needed > duration && !isOpenEnded)
     return { fits: false, timing: describeOverrun(needed, duration) };
   const getDeadline = ({ from, within }: Omission): Micros => getItem(taken.times, from) + within;
@@ -127,7 +128,8 @@ function listSeparations(
 /** An operation that has ended precedes those that begin later. Marks keep their whole order. */
 function getHistoryOrder({ outputs }: Timeline, { reads }: AssessedClaim): Rule<Reason> {
   const ofKind = (kind: string) => outputs.filter(({ event }) => event.kind === kind);
-  const [begins, ends] = [ofKind('begin'), reads === 'states' ? [] : ofKind('end')];
+  const begins = ofKind('begin');
+  const ends = reads === 'states' ? [] : ofKind('end');
   const marks = ofKind('fact').filter(({ event }) => reads === 'marks' && event.type === 'marked');
   const pairs = ends.flatMap((end) =>
     begins.filter(({ at }) => at > end.at).map(({ at }) => before(end.at, at)),

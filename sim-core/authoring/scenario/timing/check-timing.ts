@@ -32,8 +32,11 @@ import { Solver } from './solve.ts';
 import { Timeline } from './timeline.ts';
 import { TimerSettings } from './timer-settings.ts';
 
-/** Limits on the length of a counterexample, on the added steps and on the solver's work. */
-const [MAX_STEPS, MAX_ADDED_STEPS, MAX_WORK] = [500, 60, 20_000_000];
+/** The limit on the length of a counterexample. */
+const MAX_STEPS = 500;
+const MAX_ADDED_STEPS = 60;
+/** The limit on the solver's work. */
+const MAX_WORK = 20_000_000;
 
 /** A run that continues to its end may never get there. */
 const MAX_EVENTS = 10_000;
@@ -86,7 +89,8 @@ export function findTimedRun(
 
 /** Removes as many of the last steps as a run that goes on does not need for its violation. */
 function cutToDamage(runner: Runner, steps: readonly Step[]): readonly Step[] {
-  let [enough, tooFew] = [steps.length, -1];
+  let enough = steps.length;
+  let tooFew = -1;
   while (enough - tooFew > 1) {
     const length = (enough + tooFew) >> 1;
     if (runner.follow(steps.slice(0, length))) enough = length;

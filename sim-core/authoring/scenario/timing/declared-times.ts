@@ -32,7 +32,8 @@ export function getDeclaredTimes(declaration: Declaration, budget: number): Decl
     ofDowntime(node) {
       const ranges = listOwn(node).map(({ lasts }) => lasts ?? ANY_TIME);
       if (ranges.length === 0) return ANY_TIME;
-      const [lows, highs] = [ranges.map(({ low }) => low), ranges.map(({ high }) => high)];
+      const lows = ranges.map(({ low }) => low);
+      const highs = ranges.map(({ high }) => high);
       return { low: Math.min(...lows), high: Math.max(...highs) };
     },
   };

@@ -63,7 +63,8 @@ export class Waits {
   }
 
   private compare(long: Pending, other: Pending): Overtaking {
-    const [own, others] = [this.listCauses(long.event), this.listCauses(other.event)];
+    const own = this.listCauses(long.event);
+    const others = this.listCauses(other.event);
     const length = other.kind === 'timer' ? other.range.low : other.range.high;
     const isRelated = own.at(-1) === others.at(-1) || length >= long.range.low;
     return { long, other, isRelated, repeated: isRelated ? this.listRepeated(others) : [] };
@@ -71,7 +72,8 @@ export class Waits {
 
   /** The names leave out the node, because another one may take over a heartbeat. */
   private listRepeated(causes: readonly TraceEvent[]): string[] {
-    const [seen, repeated] = [new Set<string>(), new Set<string>()];
+    const seen = new Set<string>();
+    const repeated = new Set<string>();
     for (const { kind, node, type, index } of causes) {
       if (kind !== 'timerSet') continue;
       const name = `${type} ${this.settings.get(index)?.line}`;

@@ -98,7 +98,8 @@ export class WaitRules implements Requirements {
     const { kind, node, peer, from, until, isDone, since, synced } = wait;
     const { lossRate } = getLinkSettings(this.declaration, peer, node);
     if (kind === 'message' && !isDone && (lossRate?.num ?? 0) > 0) return;
-    const [arrival, previous] = [this.moments++, this.latest.get(node)];
+    const arrival = this.moments++;
+    const previous = this.latest.get(node);
     this.arrivals.set(wait, arrival);
     const isInput = kind !== 'write';
     const inOrder = isInput ? [before(since, arrival), before(previous ?? 0, arrival)] : [];
@@ -142,7 +143,8 @@ export class WaitRules implements Requirements {
       const key = `${index} ${node}`;
       const known = this.episodes.get(key);
       if (known) return [known];
-      const [start, end] = [this.moments++, this.moments++];
+      const start = this.moments++;
+      const end = this.moments++;
       const length = lasts ? [before(start, end, lasts.low), before(end, start, -lasts.high)] : [];
       this.rules.push([[before(0, start, at.low), before(start, 0, -at.high), ...length]]);
       const episode = { fault, node, start, end };

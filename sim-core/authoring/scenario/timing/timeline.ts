@@ -184,7 +184,8 @@ export class Timeline {
     const wait = this.open.get(key);
     if (!wait) return;
     this.open.delete(key);
-    const [since, synced] = [this.since.get(wait.node) ?? 0, this.synced.get(wait.node) ?? null];
+    const since = this.since.get(wait.node) ?? 0;
+    const synced = this.synced.get(wait.node) ?? null;
     this.waits.push({ ...wait, until, isDone, since, synced });
   }
 }

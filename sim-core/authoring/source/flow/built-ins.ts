@@ -153,7 +153,8 @@ function assign({ flow, node, args }: Site): Cell {
 
 function defineProperty({ flow, args }: Site): Cell {
   const { heap } = flow;
-  const [target, key] = [getArgument(args, 0), heap.escape(getArgument(args, 1))];
+  const target = getArgument(args, 0);
+  const key = heap.escape(getArgument(args, 1));
   const descriptor = getArgument(args, 2);
   const read = (name: string): Cell => heap.read(descriptor, name).raise(Use.tested);
   for (const flag of ['enumerable', 'configurable', 'writable']) read(flag);

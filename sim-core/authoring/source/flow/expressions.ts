@@ -105,7 +105,8 @@ function readVariable(flow: Flow, node: Identifier, scope: Scope): Cell {
   const { file, args } = scope;
   const variable = file.variables.references.get(node)?.variable;
   if (variable) {
-    const [value, result] = [flow.getVariable(variable, scope), flow.createCell()];
+    const value = flow.getVariable(variable, scope);
+    const result = flow.createCell();
     const isFixed = !variable.isAssigned && file.typeTested.has(variable);
     if (!isFixed || !isKnownObject(node, variable, flow.project)) return result.take(value);
     value.raise(Use.tested).watch((one) => isPrimitive(one) || result.add(one));

@@ -118,7 +118,8 @@ export class Arithmetic {
   }
 
   private addCrossing(difference: Amount, operands: Value): void {
-    const [time, { site }] = [findCrossing(difference), this];
+    const time = findCrossing(difference);
+    const { site } = this;
     const speed = Math.abs(difference.change);
     const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
     // A number that changes often, but has barely moved, is on its way to nothing.
@@ -246,7 +247,8 @@ function hasPassed({ low, high, change }: Amount): boolean {
 
 function add(a: Amount, b: Amount): Amount {
   if (a.change === 0 && b.change === 0) return combine('+', a, b);
-  const [change, noise] = [a.change + b.change, a.noise + b.noise];
+  const change = a.change + b.change;
+  const noise = a.noise + b.noise;
   const isCount = (one: Amount) => one.reach !== undefined && one.noise === 0;
   if (Number.isNaN(change) || isCount(a) || isCount(b)) return OPAQUE;
   const range = createRange(a.low + b.low, a.high + b.high);

@@ -111,7 +111,8 @@ function execute(flow: Flow, node: AnyNode, scope: Scope): Value {
     }
     case 'ForOfStatement':
     case 'ForInStatement': {
-      const [collection, { isRepeated }] = [read(node.right), flow];
+      const collection = read(node.right);
+      const { isRepeated } = flow;
       const target =
         node.left.type === 'VariableDeclaration' ? node.left.declarations[0]?.id : null;
       assign(flow, target ?? node.left, iterate(collection), scope);
@@ -200,7 +201,8 @@ function evaluateBinary(flow: Flow, operator: BinaryOperator, left: Value, right
 
 function evaluateAssignment(flow: Flow, node: AssignmentExpression, scope: Scope): Value {
   const read = (child: AnyNode) => evaluate(flow, child, scope);
-  const [{ left, operator }, right] = [node, unwrap(node.right)];
+  const { left, operator } = node;
+  const right = unwrap(node.right);
   if (/^[+-]=$/.test(operator)) return count(flow, left, read(right), scope);
   const isSum = right.type === 'BinaryExpression' && /^[+-]$/.test(right.operator);
   if (operator === '=' && isSum && isSame(left, right.left))
@@ -237,7 +239,8 @@ function count(flow: Flow, target: AnyNode, step: Value, scope: Scope): Value {
 
 /** Returns what the member adds to its object. */
 function defineMember(flow: Flow, member: Member, scope: Scope): Value {
-  const [name, kind] = [readName(member), 'kind' in member ? member.kind : 'init'];
+  const name = readName(member);
+  const kind = 'kind' in member ? member.kind : 'init';
   const code = evaluate(flow, member.value, scope);
   const isAccessor = kind === 'get' || kind === 'set';
   const value = isAccessor

@@ -41,8 +41,10 @@ export interface Influence {
 }
 
 export function findInfluence(mentions: Mentions, test: AnyNode): Influence {
-  const [reached, regions] = [new Set([test]), new Set<AnyNode>()];
-  const [titles, changed] = [new Set<string>(), new Set<string>()];
+  const reached = new Set([test]);
+  const regions = new Set<AnyNode>();
+  const titles = new Set<string>();
+  const changed = new Set<string>();
   for (const node of reached) {
     const observer = mentions.findObserver(node);
     if (observer) {
@@ -75,7 +77,10 @@ export function findInfluence(mentions: Mentions, test: AnyNode): Influence {
  */
 function listCopies(mentions: Mentions, path: Path): string[] | null {
   const at = path.findLastIndex(({ type }) => type === 'Property');
-  const [owner, object, field, inner] = [path[at - 2], path[at - 1], path[at], path.slice(at + 1)];
+  const owner = path[at - 2];
+  const object = path[at - 1];
+  const field = path[at];
+  const inner = path.slice(at + 1);
   if (field?.type !== 'Property' || field.computed || inner.length === 0) return null;
   if (object?.type === 'ObjectPattern')
     return isFunction(owner) && field.value.type === 'Identifier' ? [field.value.name] : null;
@@ -90,7 +95,8 @@ function listCopies(mentions: Mentions, path: Path): string[] | null {
  */
 function listRegions(path: Path): AnyNode[] | null {
   const at = path.findLastIndex(isStatement);
-  const [statement, outer] = [path[at], path.slice(0, at)];
+  const statement = path[at];
+  const outer = path.slice(0, at);
   if (!statement) return null;
   if (statement.type === 'VariableDeclaration' && outer.at(-1)?.type.startsWith('For'))
     return listRegions(outer);
@@ -143,7 +149,8 @@ function listChanges(mentions: Mentions, region: AnyNode): string[] {
 
 function listEffects(mentions: Mentions, call: Call): string[] {
   const { callee, nodes } = resolveCallee(call);
-  const [method, described] = [getProperty(callee), describeCallee(callee)];
+  const method = getProperty(callee);
+  const described = describeCallee(callee);
   const position = SIGNALS.get(method);
   if (position !== undefined) {
     const type = readText(nodes[position]);

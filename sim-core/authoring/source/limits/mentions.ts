@@ -29,7 +29,8 @@ export class Mentions {
   ) {
     for (const tree of trees)
       walk(tree, (node, path) => {
-        const [parent, name] = [path.at(-1), nameFunction(node)];
+        const parent = path.at(-1);
+        const name = nameFunction(node);
         if (parent) this.parents.set(node, parent);
         if (name !== '') this.functions.add(name);
       });

@@ -49,11 +49,9 @@ const commit = (offset: number, more = {}): Call => ({
 });
 const list = (value: Json): Call => ({ name: 'list-committed-offsets', input: ['k'], value });
 
-const [A, B, C]: [Message, Message, Message] = [
-  [0, 'a'],
-  [2, 'b'],
-  [5, 'c'],
-];
+const A: Message = [0, 'a'];
+const B: Message = [2, 'b'];
+const C: Message = [5, 'c'];
 const SENDS = [send(...A), send(...B), send(...C)];
 const ALL = poll([A, B, C], { lane: 'p2' });
 const REWIND = { details: { 'seek-to-beginning?': true } };

@@ -46,7 +46,8 @@ export const kafka: Workload = {
 };
 
 function isDistinctive(operation: WorkloadOperation): boolean {
-  const [kind, { input }] = [getKind(operation), operation];
+  const kind = getKind(operation);
+  const { input } = operation;
   return kind === 'commit' || (kind === 'steps' && isList(input) && input.length > 0);
 }
 
@@ -126,7 +127,8 @@ function checkDelivery(
     unpolled++;
     const hidden = consumed.get(key);
     if (hidden !== undefined && (offset === null || offset <= hidden)) continue;
-    const [last, finalPoll] = [lastPolled.get(key), emptyFinalPolls.get(key)];
+    const last = lastPolled.get(key);
+    const finalPoll = emptyFinalPolls.get(key);
     const place = (): string =>
       offset === null ? `key ${formatValue(key)}` : formatPlace(send, offset);
     const start = (): string =>

@@ -115,10 +115,8 @@ export function listSends(operation: WorkloadOperation): Send[] {
 /** True if the sends of a completion are not those of its invocation. */
 export function hasAlteredSend(operation: WorkloadOperation): boolean {
   if (getKind(operation) !== 'steps' || !isOk(operation)) return false;
-  const [invoked, completed] = [
-    selectSteps(operation.input, 'send'),
-    selectSteps(operation.value, 'send'),
-  ];
+  const invoked = selectSteps(operation.input, 'send');
+  const completed = selectSteps(operation.value, 'send');
   const isSame = ([, key, value = null]: readonly Json[], index: number): boolean => {
     const [, other, result = null] = completed[index] ?? [];
     const isPlaced =

@@ -17,7 +17,8 @@ export const UNKNOWN = { outcome: 'info' } as const;
 /** Call number `n` begins after `n` seconds. Without overlaps, it takes at most a millisecond. */
 export function buildHistory(calls: readonly Call[]): WorkloadOperation[] {
   return calls.map(({ overlaps = 0, lane = 'p0', outcome = 'ok', value = null, ...call }, n) => {
-    const [begun, ended] = [1000 * n, 1000 * (n + overlaps) + 1 + (n % 999)];
+    const begun = 1000 * n;
+    const ended = 1000 * (n + overlaps) + 1 + (n % 999);
     const times = { begun, ended, begunAt: 1000 * begun, endedAt: 1e6 * (n + overlaps) + 1000 };
     const result = { outcome, value: outcome === 'ok' ? value : null };
     return { lane, process: lane, input: null, details: {}, ...times, ...result, ...call };

@@ -54,7 +54,8 @@ function findMinLatencies(
 ) {
   const links = new Map<string, Link>();
   causes.forEach((cause, event) => {
-    const [from, to] = [nodes[cause] ?? '', nodes[event] ?? ''];
+    const from = nodes[cause] ?? '';
+    const to = nodes[event] ?? '';
     if (from === to || from === '' || to === '') return;
     const latency = times[event]! - times[cause]!;
     const key = formatLocation(from, to);

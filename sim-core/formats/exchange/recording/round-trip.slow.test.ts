@@ -104,14 +104,16 @@ function snapshot({ trace: data, ...others }: Recording, choice: number, sort) {
  */
 function listStates(trace: Trace, lane: number): string[] {
   const found: string[] = [];
-  let [lastStep, last] = [-1, ''];
+  let lastStep = -1;
+  let last = '';
   for (let index = 0; index < trace.length; index++) {
     if (index + 1 < trace.length && trace.at(index + 1) === trace.at(index)) continue;
     const state = trace.stateAt(lane, index);
     if (state === null || state.step === lastStep) continue;
     const text = JSON.stringify({ ...state, step: null });
     if (text !== last) found.push(`${trace.at(index)} ${text}`);
-    [lastStep, last] = [state.step, text];
+    lastStep = state.step;
+    last = text;
   }
   return found;
 }

@@ -86,7 +86,8 @@ function roundToMicros({ ticks, isDate }: Timestamp, unit: TimeUnit): [Micros, n
 }
 
 /** The years 2001 to 2096, in seconds since 1970. */
-const [EARLIEST, LATEST] = [1e9, 4e9];
+const EARLIEST = 1e9;
+const LATEST = 4e9;
 
 const EPOCH_UNITS = [
   { unit: 's', name: 'seconds', perSecond: 1 },
@@ -98,7 +99,9 @@ const EPOCH_UNITS = [
  * other numbers follows from their magnitude. Every inferred or doubtful unit is reported.
  */
 function inferUnit(written: readonly (Json | undefined)[], notices: Notices): TimeUnit {
-  let [min, max, hasFraction] = [Infinity, -Infinity, false];
+  let min = Infinity;
+  let max = -Infinity;
+  let hasFraction = false;
   for (const time of written) {
     // A date gives NaN, as does an absent field.
     const number = Number(time);

@@ -74,7 +74,8 @@ function describeOperation(trace: Trace, operation: Operation, isBegin: boolean)
 
 function describeMessage(trace: Trace, event: DisplayEvent): Statement {
   const { index, kind, cause, why, copy } = event;
-  const [lane, peer] = [trace.lane(index), trace.peerLane(index)];
+  const lane = trace.lane(index);
+  const peer = trace.peerLane(index);
   const sent = kind === 'send' || cause < 0 ? index : cause;
   const isEntry = getContent(trace.data) === 'log' && trace.cause(sent) >= 0;
   const text = isEntry ? describeOther(trace.event(trace.cause(sent))) : formatPayload(event);

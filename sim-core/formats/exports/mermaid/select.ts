@@ -149,7 +149,8 @@ function listDrawable(
 }
 
 function takeUpTo(trace: Trace, events: readonly number[], maxArrows: number): readonly number[] {
-  let [arrows, notes] = [0, 0];
+  let arrows = 0;
+  let notes = 0;
   const end = events.findIndex((event) =>
     isArrow(trace, event) ? ++arrows > maxArrows : ++notes > MAX_MESSAGES,
   );

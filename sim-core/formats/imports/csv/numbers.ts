@@ -33,7 +33,8 @@ export function findDecimalMark(cells: readonly string[], separator: string): De
 export function readNumber(cell: string, decimalMark: DecimalMark | null): Result<Json> | null {
   const [, sign, whole, grouping, mark, fraction = '', exponent = ''] = NUMBER.exec(cell) ?? [];
   if (whole === undefined || (mark && mark === grouping)) return null;
-  const [minus, digits] = [sign === '' || sign === '+' ? '' : '-', whole.replace(/\D/g, '')];
+  const minus = sign === '' || sign === '+' ? '' : '-';
+  const digits = whole.replace(/\D/g, '');
   const doubtful = AMBIGUOUS.exec(cell)?.[1];
   if (doubtful) {
     const large = minus + digits + fraction;

@@ -53,7 +53,8 @@ export function readTable({ text: written, isCut = false }: TextFile): Result<Ta
     (isWide && findWidthProblem(rows, columns)) || findMisfit(rows, columns, separator);
   if (misfit) return misfit;
   const [note] = notes;
-  const [before, last] = [rows.at(-2), rows.at(-1)];
+  const before = rows.at(-2);
+  const last = rows.at(-1);
   const isShort = last?.line === lines.length && last.cells.length < (before?.cells.length ?? 0);
   return ok({
     separator,

@@ -32,7 +32,8 @@ function addInvocations(read: Entries): Entries {
 function addProcesses(read: Entries): Entries {
   const open = new Map<string, string[]>();
   const idle: string[] = [];
-  let [processes, ambiguous] = [0, 0];
+  let processes = 0;
+  let ambiguous = 0;
   const entries = read.entries.map((entry) => {
     if (entry.isNemesis) return entry;
     const signature = describeSteps(entry);

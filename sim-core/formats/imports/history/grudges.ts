@@ -40,7 +40,8 @@ function toPartitions(nodes: readonly string[], listUnheard: ListUnheard): Field
   const groups = [...groupBy(affected, (node) => JSON.stringify(listUnheard(node))).values()];
   const affectedSet = new Set(affected);
   const isComplete = groups.every((group) => {
-    const [members, unheard] = [new Set(group), listUnheard(group[0] ?? '')];
+    const members = new Set(group);
+    const unheard = listUnheard(group[0] ?? '');
     const isOutside = unheard.every((node) => affectedSet.has(node) && !members.has(node));
     return isOutside && unheard.length + group.length === affected.length;
   });

@@ -79,7 +79,8 @@ export function createKeySplitter(source: KeySource): (call: Call) => KeyedValue
   const heldLocks = new Map<string, string>();
   return (call) => {
     const { invocation, completion } = call;
-    const [input, output] = [invocation.value, completion?.value ?? null];
+    const input = invocation.value;
+    const output = completion?.value ?? null;
     if (source !== 'locks') return { key: invocation.key ?? completion?.key ?? '', input, output };
     // A release without a name is of the lock that its process acquired last.
     const key = toText(getLockName(call) ?? heldLocks.get(invocation.process) ?? '');

@@ -24,7 +24,8 @@ export function readFaults(entries: readonly Entry[]) {
   const isRepeated = (a: Entry, b: Entry | undefined): boolean =>
     a.name === b?.name && isEqualJson(a.value, b.value);
   for (let i = entries.length - 2; i >= 0; i--) {
-    const [entry, next] = [entries[i]!, entries[i + 1]!];
+    const entry = entries[i]!;
+    const next = entries[i + 1]!;
     const isReported = actions[i + 1] !== null || (isRequest[i + 1]! && isRepeated(entry, next));
     isRequest[i] = actions[i] === null && entry.name === next.name && isReported;
   }

@@ -6,8 +6,10 @@ import { read, stamp, toLines, txn, write } from '../../../testing/history-texts
 import { exportRecording } from '../../exports/export.ts';
 import { judgeInput, readOwnHistory } from '../judge-files.ts';
 
-const [ONE, TWO] = ['caf\u00e9', 'cafe\u0301'];
-const [A, B] = [`"${ONE}"`, `"${TWO}"`];
+const ONE = 'caf\u00e9';
+const TWO = 'cafe\u0301';
+const A = `"${ONE}"`;
+const B = `"${TWO}"`;
 const SHOWN = '“cafe\\u0301”';
 const INVENTS = { 'visible-text': 'holds', 'exact-text': 'violated' };
 const HIDES = { 'visible-text': 'violated', 'exact-text': 'holds' };

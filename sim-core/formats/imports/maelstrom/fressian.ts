@@ -150,7 +150,8 @@ class Reader {
       }
       case 0xc9: // symbol
       case 0xca: {
-        const [space, name] = [this.read(depth + 1), this.read(depth + 1)];
+        const space = this.read(depth + 1);
+        const name = this.read(depth + 1);
         if (typeof name !== 'string') throw new Malformed('a keyword or a symbol has no name');
         return typeof space === 'string' ? `${space}/${name}` : name;
       }

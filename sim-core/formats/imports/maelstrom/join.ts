@@ -76,7 +76,8 @@ function joinRequests(
     if (!waiting.get(lane)?.push(call)) waiting.set(lane, [call]);
   }
   const operations = new Map<Message, Operation>();
-  let [earliest, latest] = [-Infinity, Infinity];
+  let earliest = -Infinity;
+  let latest = Infinity;
   for (const { message, at } of requests) {
     const call = waiting.get(lanes.get(message.src) ?? '')?.pop();
     if (!call) return null;

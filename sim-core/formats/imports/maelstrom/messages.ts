@@ -58,7 +58,8 @@ export function listTraffic(journal: Journal, join: Join, history: readonly Draf
     const { src, dest, type, body, forwards } = message;
     if (hidden.has(src) || hidden.has(dest)) continue;
     const at = time - join.offset;
-    const [from, to] = [getLane(forwards?.dest ?? src), getLane(dest)];
+    const from = getLane(forwards?.dest ?? src);
+    const to = getLane(dest);
     const asked = nameRequest(src, dest, body['msg_id']);
     const answered = nameRequest(dest, src, body['in_reply_to']);
     const request = answered || asked;
@@ -121,7 +122,8 @@ function createFateFinder(
   const longest = latencies.at(-1) ?? Infinity;
   const end = (events.at(-1)?.at ?? 0) - offset;
   const phases = listPhases(history);
-  const [atSend, atArrival] = [followPhases(phases), followPhases(phases)];
+  const atSend = followPhases(phases);
+  const atArrival = followPhases(phases);
   return ({ src, dest }, at) => {
     const loss = { at: at + median, kind: 'lose', details: LOSS_DETAILS } as const;
     const partitions = [...atSend(at), ...atArrival(loss.at)];

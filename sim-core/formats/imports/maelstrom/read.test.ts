@@ -219,7 +219,8 @@ describe('an incomplete Maelstrom run', () => {
 
   it('claims no loss if a journal file is cut off or missing', () => {
     const [client, ...others] = writeJournal([REQUEST, [12, 13, 'n0', 'n1', {}], REPLY]);
-    const [server, last] = [others[0]!, others[1]!];
+    const server = others[0]!;
+    const last = others[1]!;
     const cut = { ...last, bytes: last.bytes.subarray(0, -1) };
     for (const [journals, notice] of [
       [[client!, server, cut], '2.fressian is cut off'],

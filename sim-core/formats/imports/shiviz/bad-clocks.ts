@@ -91,7 +91,8 @@ function readSigns(whole: string, hosts: ReadonlySet<string>): Signs {
     const followsHost = hosts.has(WITHOUT_BRACE.exec(line)?.[1] ?? '');
     return { followsHost, namesHost: false, hasClockShape: followsHost };
   }
-  const [before, braces] = [line.slice(0, brace).trim(), line.slice(brace)];
+  const before = line.slice(0, brace).trim();
+  const braces = line.slice(brace);
   const word = before.split(/\s/).at(-1)!;
   const lastPart = word.split(/[[\]/:()]/).findLast((part) => part !== '') ?? '';
   return {

@@ -224,7 +224,8 @@ function inferEntries(sections: readonly Section[], notices: string[]): Entry[][
   const hosts = listHosts(found.flat());
   const unusable: Place[] = [];
   const entries = sections.map((section, index) => {
-    const [lines, clocks] = [texts[index]!, found[index]!];
+    const lines = texts[index]!;
+    const clocks = found[index]!;
     const bad = findBadClocks(lines, clocks, hosts);
     for (const offset of bad)
       unusable.push({ file: section.file.name, clockLine: section.line + offset });

@@ -73,7 +73,8 @@ export function findMatches(pattern: RE2JS, text: string, budget: Budget): Resul
       continue;
     }
     if (!isFound) break;
-    const [start, end] = [from + matcher.start(0), from + matcher.end(0)];
+    const start = from + matcher.start(0);
+    const end = from + matcher.end(0);
     if (end > start) {
       const groups = new Map<string, string>();
       for (const name of names) {

@@ -52,7 +52,8 @@ type Defects = Record<'late' | 'repeats' | 'gaps' | 'decreases' | 'omissions', E
 function findLateEntries(entries: readonly Entry[]): Entry[] {
   const highest = new Map<string, number>();
   return entries.filter(({ host, clock, file }) => {
-    const [key, counter] = [`${file}\n${host}`, clock.get(host)!];
+    const key = `${file}\n${host}`;
+    const counter = clock.get(host)!;
     highest.set(key, Math.max(counter, highest.get(key) ?? 0));
     return counter < highest.get(key)!;
   });

@@ -115,7 +115,8 @@ function readTimes(
   from: Json | undefined,
   until: Json | undefined,
 ): Pick<Span, 'start' | 'duration'> {
-  const [start, end] = [parseTimestamp(from), parseTimestamp(until)];
+  const start = parseTimestamp(from);
+  const end = parseTimestamp(until);
   return { start, duration: start !== null && end !== null && end >= start ? end - start : null };
 }
 

@@ -199,7 +199,9 @@ class EventWriter {
     [sent, arrival]: readonly [number, number],
     cause: number,
   ): number {
-    const [node, peer, parent] = [this.getLane(from), this.getLane(to), this.begins.get(from)!];
+    const node = this.getLane(from);
+    const peer = this.getLane(to);
+    const parent = this.begins.get(from)!;
     const type = cause === parent ? getSpanName(to) : 'reply';
     const { line } = from.span;
     const send = this.add({ at: sent, kind: 'send', node, peer, type, cause, parent, line });

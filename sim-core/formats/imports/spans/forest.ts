@@ -93,7 +93,8 @@ export function canWaitForParent({ span, parent, links }: SpanNode): boolean {
 
 /** Returns null if the span repeats or completes an earlier one. */
 function addSpan(index: Index, span: Span): SpanNode | null {
-  const [start, lane] = [span.start ?? 0, span.service];
+  const start = span.start ?? 0;
+  const lane = span.service;
   const node = { span, start, parent: null, children: [], links: [], lane, shift: 0 };
   const first = index.get(span.id);
   if (!first) {

@@ -44,7 +44,8 @@ function respell(span: Span, spellTrace: Respell, spellSpan: Respell): Span {
 }
 
 function padIds(spans: readonly Span[]): readonly Span[] {
-  const [traces, ids] = [new Spellings(), new Spellings()];
+  const traces = new Spellings();
+  const ids = new Spellings();
   for (const span of spans) {
     for (const { trace, id } of [span, ...span.links]) {
       traces.add(trace);

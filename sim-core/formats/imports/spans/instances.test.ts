@@ -14,7 +14,8 @@ const FORMATS = ['otlp', 'jaeger', 'zipkin'] as const;
 function read(format: (typeof FORMATS)[number], rows: readonly Row[]): Draft {
   const lines = rows.map(([fields, process = {}, { tags = {}, link } = {}]) => {
     const [id, parent, service = '', kind = '', start = 0, duration = 0] = fields.split(' ');
-    const [parentId, at] = [parent === '-' ? '' : parent, ORIGIN + +start];
+    const parentId = parent === '-' ? '' : parent;
+    const at = ORIGIN + +start;
     const [traceId, spanId] = link?.split(' ') ?? [];
     if (format === 'zipkin') {
       const links = link && { 'otlp.link.0': `${traceId}|${spanId}||{}|0` };
@@ -172,7 +173,8 @@ describe('Zipkin', () => {
   });
 
   const LOW = '08485a3953bb6124';
-  const [WIDE, PADDED] = [`463ac35c9f6413ad${LOW}`, LOW.padStart(32, '0')];
+  const WIDE = `463ac35c9f6413ad${LOW}`;
+  const PADDED = LOW.padStart(32, '0');
 
   it.each([
     [[WIDE, LOW], '1', 1],

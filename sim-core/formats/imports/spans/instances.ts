@@ -131,7 +131,8 @@ function haveSameNames(a: Span, b: Span): boolean {
 
 /** Returns the evidence that an identifier tells a caller's instance from its callee's. */
 function weigh({ read }: Identifier, caller: Span, callee: Span): number {
-  const [from, to] = [read(caller), read(callee)];
+  const from = read(caller);
+  const to = read(callee);
   if (from === to) return 0;
   const isOfProcess = [caller, callee].some((span) => read({ ...span, attributes: {} }) !== '');
   // The attributes of a process are complete, but a span's own need not be.

@@ -15,7 +15,9 @@ export interface Documents {
 /** Returns null if the text is better explained as one document with an error. */
 export function extractDocuments(text: string): Documents | null {
   const lines = text.split('\n').map((line) => line.replace(COMPOSE_PREFIX, '').trimEnd());
-  const [kept, skipped, damaged]: [string[], number[], number[]] = [[], [], []];
+  const kept: string[] = [];
+  const skipped: number[] = [];
+  const damaged: number[] = [];
   let documents = 0;
   for (let first = 0; first < lines.length; first = kept.length) {
     const block = lines.slice(first, findEnd(lines, first));

@@ -26,7 +26,8 @@ export function readOtlp(documents: JsonDocuments): Span[] {
 }
 
 function readSpan({ value, line }: JsonEntry, service: string, resource: Fields): Span {
-  const [start, end] = [readTime(value.startTimeUnixNano), readTime(value.endTimeUnixNano)];
+  const start = readTime(value.startTimeUnixNano);
+  const end = readTime(value.endTimeUnixNano);
   const attributes = toFields(value.attributes);
   return {
     trace: toId(value.traceId),

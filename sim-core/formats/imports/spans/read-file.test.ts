@@ -117,7 +117,9 @@ describe('a console exporter', () => {
 }`;
   const error = 'disk\n"full" isn\'t';
   const python = {
-    ...{ name: "it's", kind: 'SpanKind.SERVER', parent_id: '0x1' },
+    name: "it's",
+    kind: 'SpanKind.SERVER',
+    parent_id: '0x1',
     context: { trace_id: '0xf', span_id: '0x2' },
     start_time: '2023-11-14T22:13:20.000005Z',
     end_time: '2023-11-14T22:13:20.000020Z',
@@ -126,7 +128,10 @@ describe('a console exporter', () => {
     resource: { attributes: { 'service.name': 'b' } },
   };
   const go = {
-    ...{ Name: "it's", SpanKind: 2, Parent: { SpanID: '1' }, Links: null },
+    Name: "it's",
+    SpanKind: 2,
+    Parent: { SpanID: '1' },
+    Links: null,
     SpanContext: { TraceID: 'f', SpanID: '2' },
     StartTime: '2023-11-15T03:43:20.000005999+05:30',
     EndTime: '2023-11-14T14:13:20.00002-08:00',

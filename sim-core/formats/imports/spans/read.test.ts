@@ -14,7 +14,11 @@ describe('OTLP', () => {
   });
   const client = { traceId: 'FF', spanId: '0A', name: 'get', kind: 3, ...times(0, 50) };
   const server = {
-    ...{ traceId: '/w==', spanId: 'Cw==', parentSpanId: 'Cg==', name: 'serve', ...times(10, 40) },
+    traceId: '/w==',
+    spanId: 'Cw==',
+    parentSpanId: 'Cg==',
+    name: 'serve',
+    ...times(10, 40),
     kind: 'SPAN_KIND_SERVER',
     status: { code: 'STATUS_CODE_ERROR', message: 'full' },
     attributes: [

@@ -119,7 +119,9 @@ function findHiddenLinks(traces: readonly SpanTrace[], chosen: string): SpanNode
 }
 
 function createRow({ id, roots, nodes }: SpanTrace): Required<PartRow> {
-  let [first, last, errors] = [Infinity, 0, 0];
+  let first = Infinity;
+  let last = 0;
+  let errors = 0;
   for (const { span, start, shift } of nodes) {
     first = Math.min(first, start + shift);
     last = Math.max(last, start + shift + (span.duration ?? 0));

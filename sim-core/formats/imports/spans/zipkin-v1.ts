@@ -97,7 +97,8 @@ function findHalves(annotations: readonly Fields[]): Half[] {
 
 /** 0 means unknown, as in v2. */
 function readTimes({ start, end }: Half, span: Fields): Fields {
-  const [from, until] = [toMicros(start?.timestamp), toMicros(end?.timestamp)];
+  const from = toMicros(start?.timestamp);
+  const until = toMicros(end?.timestamp);
   const timestamp = from || toMicros(span.timestamp) || until || 0;
   if (from && until) return { timestamp, duration: until < from ? 0 : Math.max(1, until - from) };
   return { timestamp, duration: toMicros(span.duration) ?? 0 };

@@ -82,7 +82,8 @@ const machine = defineMachine<Client, Input>()().createMachine({
 });
 
 function runCommand(client: Client, { name, args }: CommandInput): HandlerResult {
-  const [key, value = ''] = [normalizeKey(args[0] ?? ''), args[1]];
+  const key = normalizeKey(args[0] ?? '');
+  const value = args[1] ?? '';
   switch (name) {
     case 'put':
       return enqueue(client, [{ operation: name, key, value }]);

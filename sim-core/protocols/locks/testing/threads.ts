@@ -47,7 +47,8 @@ export function runSteps(kind: LockKind, steps: readonly Step[]): readonly LockS
     if (part) states.push({ step, lock: part.context as unknown as Lock });
   });
   return steps.map((_step, index) => {
-    const [from, until] = [STEP_INTERVAL * 1000 * (index + 1), STEP_INTERVAL * 1000 * (index + 2)];
+    const from = STEP_INTERVAL * 1000 * (index + 1);
+    const until = STEP_INTERVAL * 1000 * (index + 2);
     const before = events.filter(({ at }) => at < until);
     const waits = new WaitForGraph();
     for (const event of before) waits.see(event);

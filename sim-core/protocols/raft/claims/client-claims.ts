@@ -327,7 +327,10 @@ class MinorityClient {
   private begin({ request, index, at }: TraceEvent): void {
     this.calls++;
     this.hasCrashed = false;
-    if (this.begun < 0) [this.begun, this.begunAt] = [index, at];
+    if (this.begun < 0) {
+      this.begun = index;
+      this.begunAt = at;
+    }
     this.open.set(request, index);
   }
 }

@@ -157,7 +157,9 @@ class NoLeaderLasts implements Monitor {
 
   private breakAt(at: number, index: number): void {
     for (const node of this.since.keys()) this.since.set(node, at);
-    [this.broke, this.elected, this.lasting] = [index, [], null];
+    this.broke = index;
+    this.elected = [];
+    this.lasting = null;
   }
 
   private end(node: NodeId): void {

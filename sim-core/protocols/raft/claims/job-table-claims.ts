@@ -18,7 +18,9 @@ const JOBS_ARE_FENCED: ClaimInfo = {
 
 export function jobsAreFenced(): Claim {
   return firstBreach(JOBS_ARE_FENCED, 'A command changed the jobs as it may', () => {
-    let [last, table, command]: [number, Json, Json] = [0, {}, null];
+    let last: number = 0;
+    let table: Json = {};
+    let command: Json = null;
     return {
       eventKinds: ['applied', 'became'],
       state: () => [last, table, command],
@@ -30,7 +32,8 @@ export function jobsAreFenced(): Claim {
         // Every server applies every entry, so only the first to do so counts.
         if (!became || became.index <= last) return null;
         const before = Object.entries(getFields(table));
-        [last, table] = [became.index, became.state];
+        last = became.index;
+        table = became.state;
         for (const [name, job] of before) {
           const problem = findProblem(job, getFields(table)[name] ?? null, command);
           if (problem) return violated(`Entry ${last} ${problem} ${name}.`, [event.index]);
@@ -42,7 +45,8 @@ export function jobsAreFenced(): Claim {
 }
 
 function findProblem(from: Json, to: Json, command: Json): string | null {
-  const [before, after] = [getFields(from), getFields(to)];
+  const before = getFields(from);
+  const after = getFields(to);
   const changes = (field: string): boolean => before[field] !== after[field];
   if (before['result'] !== null && changes('result')) return 'replaces the result of';
   const isFromOwner = getFields(command)['assignment'] === before['assignment'];

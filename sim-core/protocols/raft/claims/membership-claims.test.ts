@@ -132,7 +132,8 @@ describe('nothing-commits-meanwhile', () => {
 });
 
 describe('a recovering server', () => {
-  const [x, y] = ['1/1 x', '2/1 y'];
+  const x = '1/1 x';
+  const y = '2/1 y';
   const crashed = [
     leads('S1', 1),
     appends('S1', x),

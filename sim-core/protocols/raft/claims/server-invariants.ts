@@ -48,7 +48,8 @@ export function serverInvariants(names: ClusterNames): readonly Claim[] {
 
 function findInconsistency(server: Server, before: Server | undefined): string | null {
   const { log, firstIndex, snapshot, currentTerm, commitIndex, lastApplied } = server;
-  const [covered, last] = [snapshot?.lastIndex ?? 0, firstIndex + log.length - 1];
+  const covered = snapshot?.lastIndex ?? 0;
+  const last = firstIndex + log.length - 1;
   if (firstIndex !== covered + 1)
     return `has a log from index ${firstIndex}, but a snapshot up to index ${covered}`;
   if (lastApplied < covered) return `has a snapshot of entry ${covered}, but has not applied it`;
@@ -151,7 +152,8 @@ function isMatching(leader: Server, follower: Server): boolean {
   const index = leader.matchIndex[follower.self] ?? 0;
   if ([leader, follower].some(({ firstIndex, log }) => firstIndex + log.length <= index))
     return false;
-  const [own, other] = [findTerm(leader, index), findTerm(follower, index)];
+  const own = findTerm(leader, index);
+  const other = findTerm(follower, index);
   return own === null || other === null || own === other;
 }
 

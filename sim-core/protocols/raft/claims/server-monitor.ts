@@ -44,7 +44,8 @@ export function checkServers(
       const seeNode = ({ name, status, fields }: NodeView, event: number): void => {
         if (status !== 'up') return void running.delete(name);
         // A server has one part, and this is its context.
-        const [server, before] = [fields as Server, running.get(name)];
+        const server = fields as Server;
+        const before = running.get(name);
         if (server === before) return;
         running.set(name, server);
         checked++;

@@ -75,7 +75,8 @@ export function jobs({ fences = true }: JobOptions = {}): StateMachine {
     initial: {},
     apply(before, given) {
       // Clients of this state machine send only job commands.
-      const [state, command] = [before as Jobs, given as JobCommand];
+      const state = before as Jobs;
+      const command = given as JobCommand;
       switch (command.op) {
         case 'add':
           return state[command.job] ? reject(state) : change(state, command.job, NEW);

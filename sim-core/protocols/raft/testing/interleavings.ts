@@ -145,7 +145,8 @@ class VisitedSet {
 
   /** Adds a state and returns true, unless a visited state subsumes it. */
   add(world: SearchState): boolean {
-    const [key, open] = [getStateKey(world), getPendingBits(world)];
+    const key = getStateKey(world);
+    const open = getPendingBits(world);
     const others = this.maximal.get(key) ?? [];
     if (others.some((other) => (other & open) === open)) return false;
     this.maximal.set(key, [...others.filter((other) => (other & open) !== other), open]);

@@ -99,7 +99,8 @@ function observeRequest(seen: Observations, { type, request = '' }: Input): Obse
 
 function onlyAppends({ before, after }: Step): boolean {
   if (before.value !== 'leader' || after.value !== 'leader') return true;
-  const [old, now] = [getServer(before), getServer(after)];
+  const old = getServer(before);
+  const now = getServer(after);
   return old.log.every((entry, i) => hasEntry(now, old.firstIndex + i, entry));
 }
 
@@ -173,7 +174,8 @@ function checkCompleteness({ committed }: Observations, leader: Server): readonl
 
 function checkLogMatching(a: Server, b: Server): readonly string[] {
   const from = Math.max(a.firstIndex, b.firstIndex);
-  const [one, other] = [entriesFrom(a, from), entriesFrom(b, from)];
+  const one = entriesFrom(a, from);
+  const other = entriesFrom(b, from);
   const last = one.findLastIndex((entry, i) => entry.term === other[i]?.term);
   const agree = one.slice(0, last + 1).every((entry, i) => isEqual(entry, other[i]));
   return agree ? [] : [`Log Matching: ${a.self} and ${b.self} up to ${from + last}`];

@@ -35,7 +35,8 @@ function survivors(trace: Trace): Survivor[] {
 
 /** @param others the other nodes, in ring order starting after this one */
 function checkPosition({ name, state, ring }: Survivor, others: readonly Survivor[]): string[] {
-  const [before, after] = [others.at(-1)?.name, others[0]?.name];
+  const before = others.at(-1)?.name;
+  const after = others[0]?.name;
   const isPlaced = ring.predecessor?.node === before && ring.successors[0]?.node === after;
   return [
     ...(state === 'stable' ? [] : [`${name} is ${state}`]),

@@ -171,7 +171,8 @@ export class CaptionLog {
 
 export function toCaption(draft: Draft, id: number, at: Micros): Caption {
   const { kind, tone, claim, mark, race, isWait, isBeat } = draft;
-  const [text, reason] = [startSentence(draft.text), startSentence(draft.reason)];
+  const text = startSentence(draft.text);
+  const reason = startSentence(draft.reason);
   const finding = { ...(tone && { tone }), ...(claim !== undefined && { claim }) };
   const extras = { ...(mark && { mark }), ...(race && { race }), ...(isWait && { isWait }) };
   return { id, at, kind, text, reason, ...finding, ...extras, ...(isBeat && { isBeat }) };

@@ -150,7 +150,8 @@ function describeRace(call: Call, telling: Telling): Pick<Draft, 'reason' | 'rac
   const second = call.rival ? call : telling.scene.tracker.findOvertaken(call);
   const first = second?.rival;
   if (!second || !first) return null;
-  const [early, late] = [nameCall(first, telling), nameCall(second, telling)];
+  const early = nameCall(first, telling);
+  const late = nameCall(second, telling);
   return {
     reason: `${early} overlapped with ${late}, and was executed first.`,
     race: { first: first.begin.request, second: second.begin.request },

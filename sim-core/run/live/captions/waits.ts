@@ -84,7 +84,8 @@ function findStoppedMessage({ node, begin, sent, lost }: Call, scene: Scene): st
 
 function findAbsentReceiver({ node, sent, isAnswered }: Call, scene: Scene): string | null {
   if (!sent) return null;
-  const [client, peer] = [nameNode(node), nameNode(sent.peer)];
+  const client = nameNode(node);
+  const peer = nameNode(sent.peer);
   if (scene.getStatus(sent.peer) !== 'up' && !isAnswered)
     return `${client} called ${peer}, which is ${describeAbsence(scene, sent.peer, node)}.`;
   return isSeparated(scene, node, sent.peer)

@@ -9,10 +9,12 @@ export function replayAccount(sketch: Logs, account: string): void {
   const listServers = (text: string) => (text.match(/(?<=S)\d/g) ?? []).map((n) => Number(n) - 1);
   const rank = (log: readonly number[]) => (log.at(-1) ?? 0) * 100 + log.length;
   const check = (holds: boolean, rule: string) => assert(holds, `${rule}: ${account}`);
-  let [term, leader] = [0, -1];
+  let term = 0;
+  let leader = -1;
   for (const [, number, deeds = ''] of account.matchAll(/In term (\d+), ([^.]*)/g)) {
     check(Number(number) > term, 'the terms rise');
-    [term, leader] = [Number(number), getItem(listServers(deeds), 0)];
+    term = Number(number);
+    leader = getItem(listServers(deeds), 0);
     const log = getItem(logs, leader);
     const named = /votes? of ((?:S\d|, | and )+)/.exec(deeds)?.[1];
     const voters = new Set(named ? [leader, ...listServers(named)] : logs.keys());

@@ -39,7 +39,8 @@ function listNodeFaults(scene: ClusterScene, lane: number, boxes: readonly Box[]
   if (hidden.includes(lane)) return [];
   const { room } = layout;
   const body = layout.at[lane]!;
-  const [box, band] = [getBodyBox(body), findBand(layout, body)];
+  const box = getBodyBox(body);
+  const band = findBand(layout, body);
   const isMember = (one: number): boolean =>
     layout.sides.flat().includes(one) && !view.status.spares.includes(names[one]!);
   return listFailed({

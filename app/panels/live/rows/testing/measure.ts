@@ -19,7 +19,8 @@ export function playRandomRun(id: keyof typeof SYSTEMS, seed: number, actions: n
 
 /** Counts the arrows at a random time in the ten seconds after each action of a run. */
 export function countArrows(id: keyof typeof SYSTEMS, seed: number): number[] {
-  const [player, draw] = [playRandomRun(id, seed, 10), createDraw(seed + 1)];
+  const player = playRandomRun(id, seed, 10);
+  const draw = createDraw(seed + 1);
   return player.spec.interventions.map((action) => {
     const at = ('at' in action ? action.at : 0) + draw(10 * player.setup.pace);
     return look(player, unwrap(player.look(at))).arrows.length;
@@ -50,7 +51,8 @@ export function measureMotion(frames: Iterable<Frame>) {
   let last: Frame | undefined;
   const fading = new Set<string>();
   for (const frame of frames) {
-    const [before, { scene }] = [last?.faded === frame.faded ? last.scene : null, frame];
+    const before = last?.faded === frame.faded ? last.scene : null;
+    const { scene } = frame;
     if (isGliding(frame) && !(last && isGliding(last))) sum.glides++;
     last = frame;
     sum.frames++;
@@ -73,7 +75,8 @@ export function measureMotion(frames: Iterable<Frame>) {
         hasRows && points.some(isInView) && !scene.arrows.some((one) => one.message === message)
       );
     }).length;
-    const [old, texts] = [listTexts(before), listTexts(scene)];
+    const old = listTexts(before);
+    const texts = listTexts(scene);
     for (const [key, { opacity }] of texts) {
       const gain = opacity - (old.get(key)?.opacity ?? 0);
       if (!old.has(key)) sum.texts++;

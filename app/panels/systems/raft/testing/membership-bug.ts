@@ -61,7 +61,8 @@ function step(ms: number, who: string, entries: string, votedFor?: string): Even
 }
 
 function parseEntry(entry: string) {
-  const [term, name = ''] = [Number(entry[0]), entry[1]];
+  const term = Number(entry[0]);
+  const name = entry[1] ?? '';
   if (name !== 'D' && name !== 'E') return { term, command: { op: 'write', value: name } };
   const { server, voters } = CHANGES[name];
   const command = { op: 'RemoveServer', oldServer: server };

@@ -12,7 +12,8 @@ const ROOM: StageSize = { width: 600, height: 480 };
 
 export function worldAt(run: Pick<OpenRun, 'trace' | 'spans' | 'momentAt'>, event: number): Stage {
   const { trace, spans } = run;
-  const [talk, moment] = [getCommunication(trace, spans), run.momentAt(event)];
+  const talk = getCommunication(trace, spans);
+  const moment = run.momentAt(event);
   const layout = arrangeNodes(run, { shape: null, moved: {} }, ROOM, planNodes(trace, moment));
   return {
     trace,

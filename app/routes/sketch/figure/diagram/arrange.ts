@@ -58,7 +58,8 @@ function arrange(metrics: Metrics, tuning: Tuning): Arrangement {
     right = Math.max(right, box.right + 2);
     bottom = Math.max(bottom, box.bottom);
   }
-  const [width, height] = [Math.ceil(right), Math.ceil(bottom) + MARGIN.below];
+  const width = Math.ceil(right);
+  const height = Math.ceil(bottom) + MARGIN.below;
   return { xs, lines, captions, ys: metrics.ys, width, height };
 }
 
@@ -105,7 +106,8 @@ function vary(
   }
   const floors = new Map(tuning.floors);
   const id = dice.pick(suspects);
-  const [x, by] = [getItem(result.xs, id), dice.pick(PUSHES)];
+  const x = getItem(result.xs, id);
+  const by = dice.pick(PUSHES);
   if (round % PERIODS.squeeze === 2 && floors.size > 0) {
     const from = dice.pick([...floors.values()]);
     for (const [other, floor] of floors) if (floor >= from) floors.set(other, floor - by);
@@ -135,7 +137,8 @@ function straightenCut({ lanes }: Metrics, { xs }: Arrangement, cut: number, sla
 
 /** Moves each send towards its receipts and each crossing towards its cut, where there is room. */
 function takeUpSlack(metrics: Metrics, tuning: Tuning, before: readonly number[]): Tuning {
-  const [xs, floors] = [[...before], new Map(tuning.floors)];
+  const xs = [...before];
+  const floors = new Map(tuning.floors);
   const stops = metrics.lanes.flat().sort((a, b) => xs[b.id]! - xs[a.id]!);
   const goals = new Map<number, number>();
   const findMiddle = (cut: number): number =>

@@ -147,7 +147,8 @@ function listDefects({ events, messages, cuts }: Diagram, scene: Scene): string[
   for (const { name, isNamed } of events) check(!isNamed || texts.includes(name), `no ${name}`);
   messages.forEach(({ name, send, receive }, index) => {
     const { points, label } = arrows[index]!;
-    const [from, to] = [dots[send]!, dots[receive ?? -1] ?? points.at(-1)!];
+    const from = dots[send]!;
+    const to = dots[receive ?? -1] ?? points.at(-1)!;
     check((label?.text ?? '') === name, `${name} has no label`);
     check(distance(points[0]!, from) < 1 && distance(points.at(-1)!, to) < 7, `${name} is astray`);
     check(from.x < to.x, `${name} goes backwards`);

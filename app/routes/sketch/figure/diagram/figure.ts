@@ -105,7 +105,8 @@ function listRegions({
   const cuts = diagram.cuts.map((cut, index) => {
     const box = getItem(getItem(captions.cuts, index).boxes, 0);
     const x = getItem(xs, getCrossingId(diagram, index, 0));
-    const [left, right] = [Math.min(box.left, x - 8), Math.max(box.right, x + 8)];
+    const left = Math.min(box.left, x - 8);
+    const right = Math.max(box.right, x + 8);
     const area = { left, right, top: box.top, bottom: box.top + TARGET };
     return { box: area, cell: `cut ${cut.name}`.trim(), text: nameCut(cut) };
   });

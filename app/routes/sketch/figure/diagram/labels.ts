@@ -131,7 +131,8 @@ function listTagPlaces(otherSide: number) {
 
 function* listTagSpots({ lines }: Tag, dot: Point, side: number, isOuter: boolean): Iterable<Spot> {
   for (const { align, shift, flip, cost } of TAG_PLACES[isOuter ? 'outer' : 'inner']) {
-    const [labels, boxes]: [Label[], Box[]] = [[], []];
+    const labels: Label[] = [];
+    const boxes: Box[] = [];
     let depth = TAG_OFFSET;
     for (const { text, size, width } of lines) {
       const y = dot.y + side * flip * (depth + (size + LEADING) / 2);
@@ -155,7 +156,8 @@ const LANE_CLEARANCE = 25;
 function* listMessageSpots(text: string, { path }: Line, ys: readonly number[]): Iterable<Spot> {
   // A bent arrow's middle segment is its level part. A bow has a middle point instead.
   const middle = Math.floor(path.length / 2);
-  const [a, b] = [path[path.length % 2 ? 0 : middle - 1]!, path[middle]!];
+  const a = path[path.length % 2 ? 0 : middle - 1]!;
+  const b = path[middle]!;
   const width = textWidth(text, 'words');
   const aside = measureAside(width, a.y === b.y ? Infinity : Math.abs((b.x - a.x) / (b.y - a.y)));
   const toSpot = ({ x, y }: Point, cost: number): Spot => {

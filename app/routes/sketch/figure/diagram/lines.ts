@@ -67,9 +67,11 @@ export function measureClutter(a: Line, b: Line): Clutter | null {
   if (!isMonotone(a) || !isMonotone(b)) return null;
   const bottom = Math.min(a.bounds.bottom, b.bounds.bottom);
   const crossings: Point[] = [];
-  let [side, overlap] = [0, 0];
+  let side = 0;
+  let overlap = 0;
   for (let y = Math.max(a.bounds.top, b.bounds.top) + 2; y < bottom; y += SAMPLE_HEIGHT) {
-    const [p, q] = [findPassage(a, y), findPassage(b, y)];
+    const p = findPassage(a, y);
+    const q = findPassage(b, y);
     const apart = p.x - q.x;
     if (apart * side < 0) crossings.push({ x: p.slant < q.slant ? p.x : q.x, y });
     if (Math.abs(apart) < SEPARATION) overlap += SAMPLE_HEIGHT;

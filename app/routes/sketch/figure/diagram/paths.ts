@@ -52,7 +52,8 @@ function roundCorners(path: Polyline): Polyline {
   for (let index = 1; index < path.length - 1; index++) {
     const corner = path[index]!;
     const cut = (end: Point) => between(corner, end, Math.min(0.5, RADIUS / measure(corner, end)));
-    const [from, to] = [cut(path[index - 1]!), cut(path[index + 1]!)];
+    const from = cut(path[index - 1]!);
+    const to = cut(path[index + 1]!);
     for (const part of CURVE) {
       rounded.push(between(between(from, corner, part), between(corner, to, part), part));
     }

@@ -195,7 +195,8 @@ class Sweep implements Spacing {
     this.lines.push(added);
     const { path, bounds } = added;
     // The middle segment of a bent line is on its track.
-    const [a, b] = [path[path.length / 2 - 1], path[path.length / 2]];
+    const a = path[path.length / 2 - 1];
+    const b = path[path.length / 2];
     if (a && b && Math.abs(a.y - b.y) < Math.abs(a.x - b.x) / 4)
       this.tracks.set(Math.round((a.y + b.y) / 2), bounds.right);
   }

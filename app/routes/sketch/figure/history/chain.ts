@@ -20,7 +20,8 @@ const SEPARATION = 10;
 export function layOutChain(chain: readonly number[], bars: readonly BarMark[]): ArrowMark[] {
   const arrows: Polyline[] = [];
   for (const [index, call] of chain.slice(1).entries()) {
-    const [from, to] = [getItem(bars, getItem(chain, index)), getItem(bars, call)];
+    const from = getItem(bars, getItem(chain, index));
+    const to = getItem(bars, call);
     const others = bars.filter((bar) => bar !== from && bar !== to);
     const paths = from.top === to.top ? listLevelPaths(from, to, bars) : listSlopes(from, to);
     arrows.push(least(paths, (path) => measureObstruction(path, others, arrows))!);
@@ -37,7 +38,8 @@ function listSlopes(from: Box, to: Box): Polyline[] {
 
 /** The arrow lies on the lane, or else is an arch. The first lane has more room above it. */
 function listLevelPaths(from: Box, to: Box, bars: readonly Box[]): Polyline[] {
-  const [start, end] = [findX(from, EXITS[0]), findX(to, 1 - EXITS[0])];
+  const start = findX(from, EXITS[0]);
+  const end = findX(to, 1 - EXITS[0]);
   const lean = (Math.sign(end - start) * ARCH) / 2;
   const arches = (bars.some(({ top }) => top < from.top) ? [1, -1] : [-1, 1]).map((side) => {
     const y = side < 0 ? from.top : from.bottom;

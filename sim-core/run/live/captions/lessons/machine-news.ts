@@ -84,7 +84,8 @@ export class MachineNews {
   }
 
   private readStates(node: NodeId): [from: string, to: string] {
-    const [before, now] = [this.earlier.get(node), this.telling.scene.listParts(node)[0]];
+    const before = this.earlier.get(node);
+    const now = this.telling.scene.listParts(node)[0];
     return [formatPart(before), formatPart(now)];
   }
 
