@@ -5,7 +5,7 @@ import { isLiveId, isLiveSpec, LIVE_ID } from '../sim-core/lesson/live.ts';
 import { NOT_SEARCHABLE } from '../sim-core/run/live/not-searchable.ts';
 import { findScenario } from '../sim-core/run/prepare.ts';
 import type { RunFile } from '../sim-core/spec/run-file.ts';
-import { readLinkArgument } from './commands/replay.ts';
+import { readLinkArgument } from './link-argument.ts';
 import { isFile } from './input.ts';
 import { repairLink } from '../sim-core/spec/repair-link.ts';
 

@@ -16,7 +16,7 @@ import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
-import { readLinkArgument } from './replay.ts';
+import { readLinkArgument } from '../link-argument.ts';
 import { listRunWarnings } from '../report.ts';
 
 export function diffLinks(args: readonly string[], scenarios: readonly Scenario[]): CommandResult {

@@ -25,14 +25,19 @@ import { writeRunLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { parseSpec, type PartialSpec } from '../../sim-core/spec/schema.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
-import { parseNumber, readArguments, readCount, readStateLimit } from '../arguments.ts';
+import {
+  parseNumber,
+  readArguments,
+  readCount,
+  readStateLimit,
+  type Arguments,
+} from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
-import type { Arguments } from '../arguments.ts';
 import { formatCommand, toArgument } from '../protocol/format-command.ts';
 import { getOrigin, quoteLine } from '../protocol/load.ts';
 import { readEffort } from '../protocol/read-effort.ts';
 import { readParameters, toParameterFlags } from '../read-parameters.ts';
-import { readLinkArgument } from './replay.ts';
+import { readLinkArgument } from '../link-argument.ts';
 import { formatVerdictRow } from '../report.ts';
 import {
   formatFacts,

@@ -7,18 +7,26 @@ import { addToday } from '../../quickjs/load-today.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { findClaimId, findVariantId } from '../../sim-core/lesson/protocol-names.ts';
-import { hasOldRules, PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
-import { SEARCHED_TODAY, upgradeSpec } from '../../sim-core/spec/protocol-link.ts';
+import {
+  hasOldRules,
+  PROTOCOL_ID,
+  SEARCHED_TODAY,
+  upgradeSpec,
+} from '../../sim-core/spec/protocol-link.ts';
 import { getOptions } from '../command-options.ts';
 import type { CommandResult } from '../command-result.ts';
 import type { Command } from '../help/table.js';
 import { isFile, isFolder, STANDARD_INPUT } from '../input.ts';
-import { readLinkArgument } from '../commands/replay.ts';
+import { readLinkArgument } from '../link-argument.ts';
 import { matchFiles } from '../wildcard.ts';
 import { formatCommand } from './format-command.ts';
-import { loadProtocolScenario, locateError } from './load.ts';
+import {
+  loadProtocolScenario,
+  locateError,
+  type ProtocolOrigin,
+  type ProtocolScenario,
+} from './load.ts';
 import { readProtocolFile } from './read-source.ts';
-import type { ProtocolOrigin, ProtocolScenario } from './load.ts';
 
 export interface ProtocolArguments {
   /** The arguments without `--trust`. A file's name is replaced by `PROTOCOL_ID`. */

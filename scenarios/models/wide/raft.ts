@@ -16,7 +16,7 @@ import {
   leaseIsExclusive,
 } from '../../../sim-core/protocols/raft/claims/quorum-claims.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
-import { jobs } from '../../../sim-core/protocols/raft/index.ts';
+import { jobs } from '../../../sim-core/protocols/raft/jobs/jobs.ts';
 import { serverNames } from '../../raft/cluster.ts';
 import { submitsOnce, writesOnce } from '../../raft/minimal-model.ts';
 import { within } from '../../vocabulary.ts';

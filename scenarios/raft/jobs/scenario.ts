@@ -13,7 +13,8 @@ import {
   executedTwice,
   stepsRedone,
 } from '../../../sim-core/protocols/raft/claims/job-claims.ts';
-import { jobs as jobsInTheLog, raftServer } from '../../../sim-core/protocols/raft/index.ts';
+import { raftServer } from '../../../sim-core/protocols/raft/index.ts';
+import { jobs as jobsInTheLog } from '../../../sim-core/protocols/raft/jobs/jobs.ts';
 import { master, worker } from '../../../sim-core/protocols/raft/jobs/workers.ts';
 import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { selectClaims, lookUp, within } from '../../vocabulary.ts';

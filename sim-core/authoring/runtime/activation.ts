@@ -7,8 +7,14 @@ import type { Fields } from '../../base/fields.ts';
 import { Hash64 } from '../../base/hash.ts';
 import { uniformBelow } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
-import { DRAWN, MAX_DRAWN_COMBINATIONS, MAX_DRAWN_VALUES } from '../../kernel/effects.ts';
-import type { Answers, Effect, Request } from '../../kernel/effects.ts';
+import {
+  DRAWN,
+  MAX_DRAWN_COMBINATIONS,
+  MAX_DRAWN_VALUES,
+  type Answers,
+  type Effect,
+  type Request,
+} from '../../kernel/effects.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { findLine, UsageError } from '../program/errors.ts';
 import type { VectorClock } from '../program/program.ts';
@@ -17,6 +23,7 @@ import { current } from './faithful/keeper.ts';
 import { guards } from './guards.ts';
 import type { Server } from './server.ts';
 import { packState } from './state-fields.ts';
+import { getWatcher } from './wait-watcher.ts';
 
 /** Thrown to stop the user's code. It is not an `Error`, because a stack trace is slow. */
 const STOP = Object.freeze({ message: 'Lightcone pauses this code here. Do not catch it.' });
@@ -142,7 +149,7 @@ export class Activation {
       if (journal) journal.position = journal.entries.push(value);
       return value;
     }
-    if (guards.watcher?.isAhead) return compute();
+    if (getWatcher()?.isAhead) return compute();
     if (!journal || journal.position >= journal.entries.length) throw createDivergence();
     // The same call stored this entry, because a script is deterministic.
     return journal.entries[journal.position++] as Value;

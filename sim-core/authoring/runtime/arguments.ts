@@ -6,7 +6,7 @@ import { isInputType } from '../../kernel/stepper.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { checkValue } from './stand-ins.ts';
+import { show } from './show.ts';
 
 export const MILLION = 1_000_000;
 const MAX_NAME_LENGTH = 40;
@@ -134,13 +134,4 @@ export function packBody(body: unknown, type: string): Fields {
 
 export function toList(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [value];
-}
-
-/** Formats an argument for an error message. */
-export function show(value: unknown): string {
-  if (typeof value === 'string') return `“${value.slice(0, 60)}”`;
-  if (Array.isArray(value)) return `[${value.slice(0, 4).map(show).join(', ')}]`;
-  if (typeof checkValue(value) === 'function') return 'a function';
-  if (typeof value === 'bigint') return `${value}n`;
-  return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }

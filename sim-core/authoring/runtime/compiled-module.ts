@@ -16,15 +16,10 @@ import {
 import { ACTION_LINES } from './machine-actions.ts';
 import { runModules, type FileFunction, type Linked } from './modules.ts';
 import { describeUncarried } from './packages.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 
 /** The name of the user's file in stack traces. */
 export const SOURCE_FILE = 'lightcone-protocol.js';
-
-/** The name by which compiled code calls the guards. */
-export const GUARDS = '$guards';
-
-/** The variable of the `catch` with which compiled code reports an error. */
-export const CAUGHT = '$caught';
 
 /** Compiled source is the text of a function expression with these parameters. */
 export const PARAMETERS: readonly string[] = [

@@ -1,6 +1,6 @@
 /** The `console` of a protocol. What it would print becomes a note, which changes no run. */
 import { formatData, pack } from '../program/data.ts';
-import { show } from './arguments.ts';
+import { show } from './show.ts';
 import { guards } from './guards.ts';
 
 /** Each step has its own `guards.log`, and so its own counts: a step must not remember another. */

@@ -34,6 +34,7 @@ import {
   evaluateWithFidelity,
   stepWithFidelity,
 } from './faithful/with-fidelity.ts';
+import { getMachine } from './machine-definition.ts';
 
 export interface ProtocolModule {
   /** The file's name in stack traces, or null to use the name that the protocol found itself. */
@@ -133,7 +134,7 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
     };
   };
   const { declaration, definition } = first.value;
-  const ofMachines = definition.roles.flatMap(({ machine }) => machine?.functions ?? []);
+  const ofMachines = definition.roles.flatMap((role) => getMachine(role)?.functions ?? []);
   const readTests = module.createSettlingTest?.(
     [loadProtocol(module).describe, ...ofMachines.flatMap(listCode)],
     declaration,

@@ -1,7 +1,8 @@
 /** `sim.assignment`: declares the part of a protocol that is left to the student. */
 import { FEATURES, MAX_TASK_LENGTH, type Assignment, type Feature } from '../../base/assignment.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { show, toList, toEventType, toOptions, toText, toTitle } from './arguments.ts';
+import { toList, toEventType, toOptions, toText, toTitle } from './arguments.ts';
+import { show } from './show.ts';
 import { resolveNodes, type Definition } from './definition.ts';
 
 const OPTIONS = ['role', 'task', 'source', 'sends', 'forbids'];

@@ -2,19 +2,20 @@
 import type { AnyModel } from '../../checkers/models/all.ts';
 import { escapeTimer, unescapeTimer } from '../../base/timer-names.ts';
 import { pack } from '../program/data.ts';
-import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
-import type {
-  BudgetDeclaration,
-  ClaimDeclaration,
-  Declaration,
-  LinearizableDeclaration,
-  Named,
-  ParameterDeclaration,
-  VariantDeclaration,
+import {
+  ADDED_CLAIM_IDS,
+  type BudgetDeclaration,
+  type ClaimDeclaration,
+  type Declaration,
+  type LinearizableDeclaration,
+  type Named,
+  type ParameterDeclaration,
+  type VariantDeclaration,
 } from '../program/declaration.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { WAIT_TIMER, type Setup } from '../program/program.ts';
-import { show, toChance, toFunction, toInteger, toList, toOptions, toTitle } from './arguments.ts';
+import { toChance, toFunction, toInteger, toList, toOptions, toTitle } from './arguments.ts';
+import { show } from './show.ts';
 import { resolveNodes, type ClaimDefinition, type Definition } from './definition.ts';
 
 /** Links allow no longer parameter name, and this leaves room for a suffix. */

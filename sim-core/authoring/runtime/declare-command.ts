@@ -1,8 +1,8 @@
 /** `role.command`: declares a command, and converts the words that a user gives it. */
-import type { ArgumentSpec } from '../../kernel/command-spec.ts';
-import { MAX_ARGUMENTS } from '../../kernel/command-spec.ts';
+import { type ArgumentSpec, MAX_ARGUMENTS } from '../../kernel/command-spec.ts';
 import { findLine, UsageError } from '../program/errors.ts';
-import { show, toFunction, toName } from './arguments.ts';
+import { toFunction, toName } from './arguments.ts';
+import { show } from './show.ts';
 import { requireDescribing, type Definition, type RoleDefinition } from './definition.ts';
 import { describeLine } from '../../base/source-line.ts';
 

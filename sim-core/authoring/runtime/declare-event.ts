@@ -5,8 +5,8 @@ import type { Pattern } from '../../kernel/pattern.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { MAX_EVENT_DEPTH, type EventDeclaration } from '../program/lesson.ts';
 import { toPayload } from '../program/payload.ts';
-import { isRecord, show, toInteger, toList, toOptions, toTitle } from './arguments.ts';
-import type { Options } from './arguments.ts';
+import { isRecord, toInteger, toList, toOptions, toTitle, type Options } from './arguments.ts';
+import { show } from './show.ts';
 
 const KINDS: Readonly<Record<string, Pattern>> = {
   send: { kind: 'send' },

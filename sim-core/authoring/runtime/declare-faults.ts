@@ -9,8 +9,17 @@ import type {
 } from '../program/declaration.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { isOutage, listRounds, MAX_ROUNDS } from '../program/fault-rounds.ts';
-import { MILLION, show, toChance, toInteger, toEventType, toOptions } from './arguments.ts';
-import { toPair, toRange, type Options } from './arguments.ts';
+import {
+  MILLION,
+  toChance,
+  toInteger,
+  toEventType,
+  toOptions,
+  toPair,
+  toRange,
+  type Options,
+} from './arguments.ts';
+import { show } from './show.ts';
 import { canReceive, resolveNodes, type Definition } from './definition.ts';
 import { describeLine } from '../../base/source-line.ts';
 

@@ -2,11 +2,19 @@
 import { MAX_SEED } from '../../base/rng.ts';
 import type { Pattern } from '../../kernel/pattern.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
-import { isCatchAll, MAX_OUTCOMES, MAX_PROSE_LENGTH } from '../program/lesson.ts';
-import { VARIANT_KINDS } from '../program/lesson.ts';
+import { isCatchAll, MAX_OUTCOMES, MAX_PROSE_LENGTH, VARIANT_KINDS } from '../program/lesson.ts';
 import type * as Declared from '../program/lesson.ts';
-import { isRecord, show, toFunction, toInteger, toList, toOptions } from './arguments.ts';
-import { toText, toTitle, type Options } from './arguments.ts';
+import {
+  isRecord,
+  toFunction,
+  toInteger,
+  toList,
+  toOptions,
+  toText,
+  toTitle,
+  type Options,
+} from './arguments.ts';
+import { show } from './show.ts';
 import { EVENT_OPTIONS, readEvent, toEvent, toPattern } from './declare-event.ts';
 import type { ClaimDefinition, Definition } from './definition.ts';
 

@@ -7,9 +7,9 @@ import { pack } from '../program/data.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
 import { checkFailures, checkSubstitutes } from '../program/substitutes.ts';
-import { isRecord, show, toList, toName, toOptions, toRange, type Options } from './arguments.ts';
-import { addRole, createHandle, listShownFields, nameNodes } from './declare-role.ts';
-import { NODE_OPTIONS } from './declare-role.ts';
+import { isRecord, toList, toName, toOptions, toRange, type Options } from './arguments.ts';
+import { show } from './show.ts';
+import { addRole, createHandle, listShownFields, nameNodes, NODE_OPTIONS } from './declare-role.ts';
 import type { Definition, RoleDefinition } from './definition.ts';
 import { addChart, addFunction, describeChart, isMachine } from './describe-chart.ts';
 import { readHelpers } from './imported-helpers.ts';
@@ -17,12 +17,18 @@ import { createContexts, shareLaterFunctions } from './initial-context.ts';
 import { nameTimer, refusePlain } from './machine-actions.ts';
 import { checkBindings } from './machine-bindings.ts';
 import { prepareChecks } from './machine-checks.ts';
-import { readCode, watchFixedValues } from './machine-code.ts';
+import { readCode, watchFixedValues, namesVariable } from './machine-code.ts';
 import { declareEvents, listRoutes } from './machine-commands.ts';
 import { mayAssign } from './machine-context.ts';
-import type { Chart, MachineSource } from './machine-definition.ts';
+import {
+  type Chart,
+  type MachineSource,
+  getMachine,
+  type MachineDefinition,
+} from './machine-definition.ts';
 import { identifyNode, isActorName } from './machine-refs.ts';
 import { toFieldKey } from './state-fields.ts';
+import { readMachineState } from './machine-state.ts';
 
 export function declareMachine(definition: Definition, [name, machine, given]: unknown[]): object {
   const options = toOptions(given, 'sim.machine', [...NODE_OPTIONS, ...MACHINE_OPTIONS]);
@@ -67,22 +73,31 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     saves,
   };
   const readers = new Map(commands.map((one) => [one.name, one.read]));
-  role.machine = { ...source, declaration, own, commands: readers };
+  const defined: MachineDefinition = {
+    ...source,
+    declaration,
+    own,
+    commands: readers,
+    readState: (...args) => readMachineState(defined, ...args),
+    namesVariable: (variable) => namesVariable(defined, variable),
+  };
+  role.machine = defined;
   return createHandle(definition, role, {});
 }
 
 /** Throws if the files have loaded with a substitute that no machine's `ignore` lists. */
 export function checkMachineFiles(definition: Definition): void {
   const { file, roles, hasOldRules } = definition;
-  const lists = roles.flatMap(({ machine }) => (machine ? [machine.ignore] : []));
+  const lists = roles.map(getMachine).flatMap((machine) => (machine ? [machine.ignore] : []));
   if (hasOldRules) return;
   if (lists.length > 0) checkSubstitutes(file, lists.flat());
   else checkFailures(file);
-  for (const { machine, line } of roles) {
+  for (const role of roles) {
+    const machine = getMachine(role);
     if (!machine) continue;
     const late = [...machine.unknownNames].find((name) => isActorName(definition, name));
     const problem = `The initial context reads a member of “${late}”, which does not exist yet.`;
-    if (late) throw new UsageError(`${problem} Declare its role before the machine.`, line);
+    if (late) throw new UsageError(`${problem} Declare its role before the machine.`, role.line);
     prepareChecks(definition, machine);
   }
 }

@@ -9,12 +9,13 @@ import type {
 } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { LoopFinder } from '../program/loops.ts';
-import { matchesType } from '../program/machine.ts';
+import { matchesType, type MachineDeclaration } from '../program/machine.ts';
 import type { ClaimSource, ForeignRole } from '../program/program.ts';
 import type { ClosureReader } from './closures.ts';
-import { show, toList } from './arguments.ts';
-import type { MachineDefinition } from './machine-definition.ts';
+import { toList } from './arguments.ts';
+import { show } from './show.ts';
 import { canWaitFor, type Waits } from './waits.ts';
+import type { NodeView } from '../../kernel/system-view.ts';
 
 export interface UserFunction extends Located {
   readonly call: (...args: unknown[]) => unknown;
@@ -23,6 +24,15 @@ export interface UserFunction extends Located {
 interface CommandDefinition extends UserFunction, CommandDeclaration {
   /** The user's own function, which `call` wraps. */
   readonly handler: UserFunction['call'];
+}
+
+/** What the runtime needs of a role's XState machine. `authoring/xstate/` implements it. */
+export interface RoleMachine {
+  readonly declaration: MachineDeclaration;
+  /** Returns a node's state as a claim reads it. */
+  readState(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object;
+  /** True if a function that runs in a step has this variable. */
+  namesVariable(name: string): boolean;
 }
 
 /** `state` has its fields in the order in which they were written. */
@@ -43,7 +53,7 @@ export interface RoleDefinition extends Omit<
   /** `until` is present exactly if the script repeats. */
   readonly hooks: Map<'onStart' | 'onRestart' | 'script' | 'until', UserFunction>;
   /** For a machine, only the keys of `messages` and `timers` are used. */
-  machine: MachineDefinition | null;
+  machine: RoleMachine | null;
 }
 
 export interface ClaimDefinition extends ClaimDeclaration {

@@ -5,7 +5,8 @@ import type { Draw } from '../api/draw.ts';
 import { formatData, pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';
-import { show, toList, toOptions, toRange, toTitle } from './arguments.ts';
+import { toList, toOptions, toRange, toTitle } from './arguments.ts';
+import { show } from './show.ts';
 import { resolveNodes } from './definition.ts';
 
 const MAX_VALUE_LENGTH = 60;

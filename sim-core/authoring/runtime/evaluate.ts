@@ -2,7 +2,8 @@
 import type { History } from '../api/history.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { MAX_SENTENCE_LENGTH, type ClaimSource, type Evaluation } from '../program/program.ts';
-import { show, toOneLine } from './arguments.ts';
+import { toOneLine } from './arguments.ts';
+import { show } from './show.ts';
 import { caught } from './caught-refusals.ts';
 import type { ClaimDefinition, Definition, Reading } from './definition.ts';
 import { guards } from './guards.ts';

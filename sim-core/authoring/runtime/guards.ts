@@ -13,7 +13,7 @@ import { isPackageObject } from './package-objects.ts';
 import type { PackageState, Slot } from './package-state.ts';
 import { hasFields, Snapshot, type Variable } from './snapshot.ts';
 import { attempt, checkValue } from './stand-ins.ts';
-import type { WaitWatcher } from './wait-watcher.ts';
+import type { LoopKind } from '../program/loops.ts';
 
 /** The number of loop iterations that one step, one claim or one `describe` may take. */
 const MAX_ITERATIONS = 1_000_000;
@@ -23,6 +23,12 @@ export const MAX_CALL_DEPTH = 1024;
 
 /** A large table of closures or instances must still fit in QuickJS. */
 const MAX_KEPT_PER_LINE = 1000;
+
+/** What a compiled loop reports during a probe (`source/loop-guards.ts`). */
+export interface LoopWatcher {
+  beginIteration(loop: number, kind: LoopKind): void;
+  endLoop(loop: number): void;
+}
 
 /** The clock and the random numbers of a machine's function. */
 export interface MachineSources {
@@ -54,7 +60,7 @@ export const guards = {
   iterations: 0,
   depth: 0,
   /** Present while a probe asks why a script waits. */
-  watcher: null as WaitWatcher | null,
+  watcher: null as LoopWatcher | null,
   /** True if the current claim asked for an unknown time, even if it caught the error. */
   needsTime: false,
   /** Collects variables while code runs outside all handlers. Otherwise null. */

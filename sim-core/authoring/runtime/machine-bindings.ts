@@ -2,12 +2,25 @@
 import { formatList } from '../../base/format.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { isRecord, show, toEventType, toFunction, toList, toOptions } from './arguments.ts';
-import { toRange, type Options } from './arguments.ts';
+import {
+  isRecord,
+  toEventType,
+  toFunction,
+  toList,
+  toOptions,
+  toRange,
+  type Options,
+} from './arguments.ts';
+import { show } from './show.ts';
 import { MAX_OPTIONS } from './choices.ts';
 import { getName, nameTimer } from './machine-actions.ts';
-import type { Binding, MachineSource, OutcomeBinding } from './machine-definition.ts';
-import type { OutcomeKind, RequestBinding } from './machine-definition.ts';
+import type {
+  Binding,
+  MachineSource,
+  OutcomeBinding,
+  OutcomeKind,
+  RequestBinding,
+} from './machine-definition.ts';
 
 export function toBinding(name: string, given: unknown): Binding {
   const what = `the actor “${name}”`;

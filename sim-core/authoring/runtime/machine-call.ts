@@ -4,8 +4,14 @@ import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, describeError, UsageError } from '../program/errors.ts';
-import { KEYS_FIELD, LINKS_FIELD, MARKS_FIELD } from '../program/machine.ts';
-import type { MachineReply, MachineRequest, MachineResult } from '../program/machine.ts';
+import {
+  KEYS_FIELD,
+  LINKS_FIELD,
+  MARKS_FIELD,
+  type MachineReply,
+  type MachineRequest,
+  type MachineResult,
+} from '../program/machine.ts';
 import { isReplyToCall } from '../program/payload.ts';
 import { GHOST_FIELD } from '../program/program.ts';
 import { checkSubstitutes, substitutes } from '../program/substitutes.ts';
@@ -17,7 +23,7 @@ import { guards, type MachineSources } from './guards.ts';
 import { renewContext } from './initial-context.ts';
 import { adviseOnParams, refuseSpawn } from './machine-actions.ts';
 import { describeKeys, packContext, protectLiteral, widenRole } from './machine-context.ts';
-import type { MachineDefinition, MachineFunction } from './machine-definition.ts';
+import { type MachineDefinition, type MachineFunction, getMachine } from './machine-definition.ts';
 import { Courier, unpackMessage } from './machine-events.ts';
 import { toXStateType } from './machine-names.ts';
 import { CallChecks } from './machine-checks.ts';
@@ -31,7 +37,8 @@ import { findChanges } from './script.ts';
 import { toFieldKey } from './state-fields.ts';
 
 export function callMachine(site: Site, request: MachineRequest): MachineReply {
-  const { machine, line } = site.role;
+  const { line } = site.role;
+  const machine = getMachine(site.role);
   const called = machine?.functions[request.index];
   assert(machine !== null && called !== undefined, 'only a declared function is called');
   const call = new MachineCall(site, machine, request, called);

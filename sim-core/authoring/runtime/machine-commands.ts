@@ -4,7 +4,8 @@ import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
 import { pack, unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { matchesType, nameChild, type MachineDeclaration } from '../program/machine.ts';
-import { isRecord, show, type Options } from './arguments.ts';
+import { isRecord, type Options } from './arguments.ts';
+import { show } from './show.ts';
 import { findArgument, readArguments } from './declare-command.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 

@@ -4,21 +4,14 @@ import type { Json } from '../../base/json.ts';
 import { CLASS, formatKey, isOwnKey } from '../../base/packed.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
-import { KEYS_FIELD } from '../program/machine.ts';
 import type { RoleDefinition } from './definition.ts';
-import {
-  hasEntries,
-  isReference,
-  listEntries,
-  setEntries,
-  type Entry,
-} from './faithful/entries.ts';
+import { hasEntries, isReference, listEntries, type Entry } from './faithful/entries.ts';
 import { current } from './faithful/keeper.ts';
 import { escapeName } from './field-reads.ts';
 import { findAction } from './machine-actions.ts';
 import { readCode } from './machine-code.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
-import { packInitialState } from './state-fields.ts';
+import { packInitialState, arrangeFields } from './state-fields.ts';
 
 /** Returns the role with the fields that these keys name, for packing and unpacking. */
 export function widenRole(role: RoleDefinition, keys: readonly string[]): RoleDefinition {
@@ -96,17 +89,6 @@ export function unpackContext(packed: Json): object {
   const context: object = Object(unpack(Object.fromEntries(own)));
   current.keeper?.restoreOther(context, fields);
   return arrangeFields(context, fields);
-}
-
-/** Puts the fields in the order of `KEYS_FIELD`, and removes those that the code has deleted. */
-export function arrangeFields<Context extends object>(context: Context, packed: Fields): Context {
-  const keys = packed[KEYS_FIELD];
-  if (!Array.isArray(keys)) return context;
-  setEntries(
-    context,
-    keys.map((key): Entry => [key, Reflect.get(context, String(key))]),
-  );
-  return context;
 }
 
 /**

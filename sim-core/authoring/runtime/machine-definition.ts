@@ -1,8 +1,9 @@
 /** A user's XState machine on the runtime's side: what `sim.machine` collects about it. */
 import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../base/integers.ts';
-import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
+import type { ChartDeclaration } from '../program/machine.ts';
 import type { Options } from './arguments.ts';
+import type { RoleDefinition, RoleMachine } from './definition.ts';
 
 /** What a role's machine shares with its child machines. */
 export interface MachineSource {
@@ -51,11 +52,15 @@ export interface Chart {
   readonly machines: { readonly prefix: string; readonly id: string; readonly child: number }[];
 }
 
-export interface MachineDefinition extends MachineSource {
-  readonly declaration: MachineDeclaration;
+export interface MachineDefinition extends MachineSource, RoleMachine {
   readonly own: Chart;
   /** By name. */
   readonly commands: ReadonlyMap<string, (words: unknown) => Options>;
+}
+
+export function getMachine(role: RoleDefinition): MachineDefinition | null {
+  // Only `declareMachine` gives a role a machine.
+  return role.machine as MachineDefinition | null;
 }
 
 export type MachineFunction = { readonly chart: Chart } & (

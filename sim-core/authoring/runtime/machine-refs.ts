@@ -10,6 +10,7 @@ import type { NodeIdentity } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 import { SUCCESSOR } from '../program/machine.ts';
 import type { Definition } from './definition.ts';
+import { getMachine } from './machine-definition.ts';
 
 /** What the names refer to. */
 interface References {
@@ -56,7 +57,7 @@ export function refuseMember(name: string, member: string): UsageError {
 export function isActorName({ roleByNode, hasOldRules }: Definition, text: string): boolean {
   const role = roleByNode.get(getNode(text));
   if (role === undefined || hasOldRules || !text.includes('/')) return role !== undefined;
-  const { machine } = role;
+  const machine = getMachine(role);
   let charts = machine ? [machine.own] : [];
   for (const id of text.split('/').slice(1).map(toId)) {
     if (!charts.some(({ childIds }) => childIds.has(id))) return false;

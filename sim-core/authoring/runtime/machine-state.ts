@@ -5,11 +5,14 @@ import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { LINKS_FIELD, nameChild } from '../program/machine.ts';
+import { LINKS_FIELD, nameChild, readMachine } from '../program/machine.ts';
 import { createFieldGuard, type FieldGuard } from './field-guard.ts';
-import { mayAssign, unpackContext } from './machine-context.ts';
-import type { Chart, MachineSource } from './machine-definition.ts';
+import { mayAssign, unpackContext, widenRole } from './machine-context.ts';
+import type { Chart, MachineSource, MachineDefinition } from './machine-definition.ts';
 import { Sharing } from './machine-sharing.ts';
+import type { Reading, RoleDefinition } from './definition.ts';
+import type { NodeView } from '../../kernel/system-view.ts';
+import { readFields } from './read-system.ts';
 
 interface NodeReading {
   readonly machine: MachineSource;
@@ -46,6 +49,28 @@ const guardState = createFieldGuard('The state', {
     children: (state) => readChildren(...getSource(state)),
   },
 });
+
+/** @param reads collects the fields that are read from the result */
+export function readMachineState(
+  machine: MachineDefinition,
+  role: RoleDefinition,
+  view: NodeView,
+  reads: Reading['reads'],
+): object {
+  const { value, fields, children } = readMachine(machine.declaration, view);
+  const wide = widenRole(role, Object.keys(fields));
+  const context = readFields(
+    wide,
+    { ...view, fields },
+    reads,
+    getContextGuard(machine, machine.own),
+  );
+  const see = reads && ((field: string): void => void reads.push([view.name, field]));
+  return toMachineState(
+    { machine, children, see, own: { context, fields } },
+    { name: view.name, chart: machine.own, value, context },
+  );
+}
 
 export function toMachineState(node: NodeReading, actor: ActorReading): object {
   const { see } = node;

@@ -10,7 +10,8 @@ import { formatData, pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
 import type { Activation } from './activation.ts';
-import { isRecord, show, toName } from './arguments.ts';
+import { isRecord, toName } from './arguments.ts';
+import { show } from './show.ts';
 import { current } from './faithful/keeper.ts';
 
 const KIND_NAMES: Readonly<Record<ValueKind, string>> = {

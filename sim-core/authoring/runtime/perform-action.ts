@@ -4,15 +4,32 @@ import type { Range } from '../../base/integers.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { peekCallId } from '../program/call-id-reads.ts';
 import { UsageError } from '../program/errors.ts';
-import { nameChild, ROUTE, type LocalAction, type LocalActionBody } from '../program/machine.ts';
-import type { LocalDelay, MachineRequest, PackedEvent } from '../program/machine.ts';
+import {
+  nameChild,
+  ROUTE,
+  type LocalAction,
+  type LocalActionBody,
+  type LocalDelay,
+  type MachineRequest,
+  type PackedEvent,
+} from '../program/machine.ts';
 import type { Activation } from './activation.ts';
-import { show, toEventType, toRange, toTitle, type Options } from './arguments.ts';
+import { toEventType, toRange, toTitle, type Options } from './arguments.ts';
+import { show } from './show.ts';
 import { formatLogged } from './console.ts';
 import { guards } from './guards.ts';
-import { ACTION_LINES, findAction, getName, nameAction, nameTimer } from './machine-actions.ts';
-import { COMPUTED_DELAY, findParams, refusePlain, refuseSpawn } from './machine-actions.ts';
-import type { BuiltInAction } from './machine-actions.ts';
+import {
+  ACTION_LINES,
+  findAction,
+  getName,
+  nameAction,
+  nameTimer,
+  COMPUTED_DELAY,
+  findParams,
+  refusePlain,
+  refuseSpawn,
+  type BuiltInAction,
+} from './machine-actions.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 import type { Courier } from './machine-events.ts';
 import { toKernelType } from './machine-names.ts';

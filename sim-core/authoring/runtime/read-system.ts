@@ -7,14 +7,12 @@ import type { NodeView } from '../../kernel/system-view.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
-import { readMachine } from '../program/machine.ts';
 import { toBody } from '../program/payload.ts';
 import { isTraitor } from '../program/program.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { guards } from './guards.ts';
-import { arrangeFields, widenRole } from './machine-context.ts';
-import { getContextGuard, toMachineState } from './machine-state.ts';
+import { arrangeFields } from './state-fields.ts';
 import { current, getExact, unpackBody } from './faithful/keeper.ts';
 
 /** Thrown if a claim reads a time during model checking. */
@@ -58,24 +56,10 @@ export function readNodes(definition: Definition, role: RoleDefinition): NodeRea
 
 /** @param reads collects the fields that are read from the result */
 export function readState(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
-  if (role.machine === null) return readFields(role, view, reads);
-  const { machine } = role;
-  const { value, fields, children } = readMachine(machine.declaration, view);
-  const wide = widenRole(role, Object.keys(fields));
-  const context = readFields(
-    wide,
-    { ...view, fields },
-    reads,
-    getContextGuard(machine, machine.own),
-  );
-  const see = reads && ((field: string): void => void reads.push([view.name, field]));
-  return toMachineState(
-    { machine, children, see, own: { context, fields } },
-    { name: view.name, chart: machine.own, value, context },
-  );
+  return role.machine?.readState(role, view, reads) ?? readFields(role, view, reads);
 }
 
-function readFields(
+export function readFields(
   role: RoleDefinition,
   view: NodeView,
   reads: Reading['reads'],

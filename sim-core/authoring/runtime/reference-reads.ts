@@ -9,7 +9,7 @@ import type { Definition } from './definition.ts';
 import { isCollection, isReference, listEntries } from './faithful/entries.ts';
 import { escapeName, listTestedHolders } from './field-reads.ts';
 import { findAction } from './machine-actions.ts';
-import type { MachineFunction, MachineSource } from './machine-definition.ts';
+import { type MachineFunction, type MachineSource, getMachine } from './machine-definition.ts';
 import { isUnavailable, refuseMember } from './machine-refs.ts';
 import { getMachineNeeds, type NeededFields } from './needed-fields.ts';
 import { joinTokens, listHelpers, toPlainCode } from './plain-code.ts';
@@ -175,7 +175,9 @@ export function getReferenceReads(definition: Definition, code: NeededFields): R
   ];
   const fields =
     FIELDS.get(definition) ??
-    listReferenceFields(definition.roles.flatMap(({ machine }) => (machine ? list(machine) : [])));
+    listReferenceFields(
+      definition.roles.map(getMachine).flatMap((machine) => (machine ? list(machine) : [])),
+    );
   FIELDS.set(definition, fields);
   const reads = new ReferenceReads(code.whole, fields);
   READS.set(code, reads);

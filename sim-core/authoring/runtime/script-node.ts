@@ -5,12 +5,19 @@ import type { ScriptContext } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 import { SLEEP_TIMER, WAIT_TIMER } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
-import { toFunction, toInteger, toList, toEventType, toOptions, toRange } from './arguments.ts';
-import type { Options } from './arguments.ts';
+import {
+  toFunction,
+  toInteger,
+  toList,
+  toEventType,
+  toOptions,
+  toRange,
+  type Options,
+} from './arguments.ts';
 import { resolveNodes } from './definition.ts';
-import { guards } from './guards.ts';
 import { sendMessage, startCall, unpackMessage } from './messages.ts';
 import { HandlerNode } from './node.ts';
+import { getWatcher } from './wait-watcher.ts';
 
 export interface Wait {
   /** It ends once `count` nodes have each sent a message of one of these types. */
@@ -43,17 +50,17 @@ export class ScriptNode
 
   override send(to: unknown, type: unknown, body?: unknown): void {
     super.send(to, type, body);
-    guards.watcher?.seeSend(to, type);
+    getWatcher()?.seeSend(to, type);
   }
 
   override reply(type: unknown, body?: unknown): void {
     super.reply(type, body);
-    guards.watcher?.seeReply();
+    getWatcher()?.seeReply();
   }
 
   override replyTo(request: unknown, type: unknown, body?: unknown): void {
     super.replyTo(request, type, body);
-    guards.watcher?.seeReply();
+    getWatcher()?.seeReply();
   }
 
   override receive(type: unknown, options?: unknown): unknown {
@@ -98,7 +105,7 @@ export class ScriptNode
   }
 
   #wait(wait: Wait): unknown[] {
-    return this.#waiter(wait)?.map(unpackMessage) ?? guards.watcher?.runAhead(wait) ?? [];
+    return this.#waiter(wait)?.map(unpackMessage) ?? getWatcher()?.runAhead(wait) ?? [];
   }
 
   #toCondition(given: unknown, what: string): (...args: unknown[]) => unknown {
@@ -119,7 +126,7 @@ export class ScriptNode
     const { mayAct } = this.#activation;
     const callId = mayAct ? startCall(this.#activation) : '';
     if (mayAct) sendMessage(this.#activation, nodes, { type, body, callId });
-    guards.watcher?.seeSend(nodes, type);
+    getWatcher()?.seeSend(nodes, type);
     const wait = { types: toTypes(options['reply']), count, callId, timer: toTimeout(options) };
     return this.#wait(wait);
   }

@@ -24,6 +24,7 @@ import { unpackMessage } from './messages.ts';
 import { addNote } from './node.ts';
 import { unpackState } from './read-system.ts';
 import { ScriptNode, type Wait } from './script-node.ts';
+import { getWatcher } from './wait-watcher.ts';
 
 const MAX_JOURNAL_LENGTH = 1000;
 const MAX_ROUNDS_PER_STEP = 1000;
@@ -183,7 +184,7 @@ class Round {
     const { activation, journal } = this;
     if (activation.mayAct) return this.finish(this.begin(wait));
     if (journal.position === journal.entries.length)
-      return guards.watcher ? this.catchUp() : this.finish(this.resume(wait));
+      return getWatcher() ? this.catchUp() : this.finish(this.resume(wait));
     // This wait wrote the entry, because a script is deterministic.
     const entry = journal.entries[journal.position++] as WaitEntry;
     this.applyChanges(entry.changes ?? {});
@@ -223,7 +224,7 @@ class Round {
 
   /** Lets a probe run ahead of the wait, from the node's current state. */
   private catchUp(): null {
-    if (!guards.watcher?.isAhead) this.takeChanges();
+    if (!getWatcher()?.isAhead) this.takeChanges();
     return null;
   }
 
@@ -275,7 +276,7 @@ class Round {
     if (messages.length === 0) return messages;
     if (!this.saved.request)
       this.activation.replyTarget = messages.length === 1 ? (messages[0] ?? null) : null;
-    guards.watcher?.seeMessages(messages);
+    getWatcher()?.seeMessages(messages);
     return messages;
   }
 

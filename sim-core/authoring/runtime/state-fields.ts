@@ -10,9 +10,12 @@ import { isArrowField } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { readField } from '../program/instances.ts';
-import { isRecord, show } from './arguments.ts';
+import { isRecord } from './arguments.ts';
+import { show } from './show.ts';
 import type { RoleDefinition } from './definition.ts';
 import { INITIAL_STATES } from './faithful/keeper.ts';
+import { KEYS_FIELD } from '../program/machine.ts';
+import { setEntries, type Entry } from './faithful/entries.ts';
 
 export function toFieldKey(name: string): string {
   return name in Object.prototype ? `$${name}` : escapeKey(name);
@@ -82,4 +85,15 @@ export function listFieldNames(state: Fields): string[] {
 function refuseField({ state }: RoleDefinition, field: string): never {
   const hint = suggestName(field, listFieldNames(state));
   throw new UsageError(`The role’s state does not declare the field “${field}”. ${hint}`);
+}
+
+/** Puts the fields in the order of `KEYS_FIELD`, and removes those that the code has deleted. */
+export function arrangeFields<Context extends object>(context: Context, packed: Fields): Context {
+  const keys = packed[KEYS_FIELD];
+  if (!Array.isArray(keys)) return context;
+  setEntries(
+    context,
+    keys.map((key): Entry => [key, Reflect.get(context, String(key))]),
+  );
+  return context;
 }

@@ -10,6 +10,7 @@ import type { Activation } from './activation.ts';
 import { resolveNodes } from './definition.ts';
 import { isSent } from './sent-types.ts';
 import type { Wait } from './script-node.ts';
+import { guards, type LoopWatcher } from './guards.ts';
 
 /** The current iteration of a loop, or the round of a `repeat`. */
 interface Iteration {
@@ -38,7 +39,12 @@ function isLasting({ kind, asked }: Iteration): boolean {
   return kind === 'endless' || kind === 'serving' || (kind === 'listening' && asked.length === 0);
 }
 
-export class WaitWatcher {
+/** Returns the watcher of the probe that is running, or null outside a probe. */
+export function getWatcher(): WaitWatcher | null {
+  return guards.watcher instanceof WaitWatcher ? guards.watcher : null;
+}
+
+export class WaitWatcher implements LoopWatcher {
   private readonly activation: Activation;
   /** By the position of the loop in its file. */
   private readonly loops = new Map<number, Iteration>();

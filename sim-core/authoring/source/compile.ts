@@ -6,13 +6,20 @@
 import type { AnyNode, Function as FunctionNode, TryStatement } from 'acorn';
 import { usesMachine } from '../../base/machine-file.ts';
 import { UsageError } from '../program/errors.ts';
-import { CAUGHT, GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
+import { PARAMETERS } from '../runtime/compiled-module.ts';
+import { CAUGHT, GUARDS } from '../program/compiled-names.ts';
 import { addEngineGuards } from './engine-guards.ts';
 import { markFixedWaits } from './fixed-waits.ts';
 import { instrumentClasses } from './instrument-classes.ts';
 import { guardLoop } from './loop-guards.ts';
-import { adaptNode, guardValue, isInProtocol, provideGlobal } from './machine-files.ts';
-import { replaceMeta, takesHandler } from './machine-files.ts';
+import {
+  adaptNode,
+  guardValue,
+  isInProtocol,
+  provideGlobal,
+  replaceMeta,
+  takesHandler,
+} from './machine-files.ts';
 import { keepOutcomeOrder } from './outcome-order.ts';
 import { describeAsync, parseSource, type FileOptions } from './parse.ts';
 import { insert, listChildren, listNames, type Insertion } from './tree.ts';

@@ -4,7 +4,7 @@
  */
 import type { AnyNode } from 'acorn';
 import { STANDARD_GLOBALS } from '../engines/scope.ts';
-import { CAUGHT, GUARDS } from '../runtime/compiled-module.ts';
+import { CAUGHT, GUARDS } from '../program/compiled-names.ts';
 import { REPLACED_GLOBALS } from '../runtime/globals.ts';
 import { mayCompareCopies } from './comparators.ts';
 import type { CompiledFile, CompiledSource } from './link.ts';

@@ -3,10 +3,18 @@
  * state that is not in a declared variable. Every line keeps its number.
  */
 import type { AnyNode, CallExpression, Class, Function as FunctionNode } from 'acorn';
-import { GUARDS } from '../runtime/compiled-module.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 import { MAX_CALL_DEPTH } from '../runtime/guards.ts';
-import { getProperty, insert, isWritten, listNames, parseCompiled, walk } from './tree.ts';
-import type { Insertion, Path } from './tree.ts';
+import {
+  getProperty,
+  insert,
+  isWritten,
+  listNames,
+  parseCompiled,
+  walk,
+  type Insertion,
+  type Path,
+} from './tree.ts';
 
 type ToLine = (line: number) => number;
 

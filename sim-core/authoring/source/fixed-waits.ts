@@ -4,7 +4,7 @@
  * Each such argument is numbered, and its declaring block tells `runtime/waits.ts` how to read it.
  */
 import type { AnyNode, CallExpression } from 'acorn';
-import { GUARDS } from '../runtime/compiled-module.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 import type { FileOptions } from './parse.ts';
 import { getProperty, listNames, walk, type Insertion, type Path } from './tree.ts';
 

@@ -4,7 +4,7 @@
  * while an instance is being restored. Nothing else about a class changes.
  */
 import type { AnyNode, Class, Function as FunctionNode, PropertyDefinition } from 'acorn';
-import { GUARDS } from '../runtime/compiled-module.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 import type { Insertion } from './tree.ts';
 
 /** The insertions that come before those of a node's children, and those that come after them. */

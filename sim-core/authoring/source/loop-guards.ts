@@ -1,6 +1,6 @@
 /** The guards of a loop: a counter, and the marks that `runtime/wait-watcher.ts` follows. */
 import type { AnyNode } from 'acorn';
-import { GUARDS } from '../runtime/compiled-module.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 import { isLoop, isTrue, readLoopKind } from './loop-kinds.ts';
 import { isNode, type Insertion } from './tree.ts';
 

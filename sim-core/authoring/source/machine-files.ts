@@ -5,7 +5,7 @@
 import type { AnyNode } from 'acorn';
 import { ACTOR_CREATOR } from '../../base/machine-file.ts';
 import { BROWSER_GLOBALS } from '../runtime/browser-globals.ts';
-import { GUARDS } from '../runtime/compiled-module.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 import { getProperty, listChildren, listNames, type Insertion } from './tree.ts';
 
 type Wrap = [before: Insertion, after: Insertion];

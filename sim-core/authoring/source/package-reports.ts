@@ -4,10 +4,18 @@
  * line keeps its number.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
-import { GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
+import { PARAMETERS } from '../runtime/compiled-module.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 import type { CompiledSource } from './link.ts';
-import { insert, isWritten, listNames, parseCompiled, walk } from './tree.ts';
-import type { Insertion, Path } from './tree.ts';
+import {
+  insert,
+  isWritten,
+  listNames,
+  parseCompiled,
+  walk,
+  type Insertion,
+  type Path,
+} from './tree.ts';
 
 /** By name: true if the code assigns to the variable. */
 type Uses = Map<string, boolean>;

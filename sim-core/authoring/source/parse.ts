@@ -4,7 +4,7 @@ import { parse, type AnyNode } from 'acorn';
 import { transform } from 'sucrase';
 import type { OldRules } from '../../spec/protocol-code.ts';
 import { UsageError } from '../program/errors.ts';
-import { GUARDS } from '../runtime/compiled-module.ts';
+import { GUARDS } from '../program/compiled-names.ts';
 import { rewriteNamespaces } from './namespaces.ts';
 import { describeSyntaxError } from './syntax-errors.ts';
 import { insert } from './tree.ts';

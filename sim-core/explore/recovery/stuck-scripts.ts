@@ -8,7 +8,7 @@ import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import type { FoundRun, PathResolver } from '../states/findings.ts';
+import type { FoundRun, PathResolver, Findings } from '../states/findings.ts';
 import { MAY_BE_STUCK } from '../states/end-gaps.ts';
 import { listEnds, type StateGraph } from '../states/livelock.ts';
 import { runCluster } from '../../run/run.ts';
@@ -18,7 +18,7 @@ import { BlockedScripts } from './blocked-scripts.ts';
 
 const MAX_TIMED_RUNS = 10;
 
-export interface StuckContext {
+interface StuckContext {
   readonly config: MinimalModel;
   readonly seed: number;
   readonly graph: StateGraph;
@@ -29,7 +29,18 @@ export function watchesScripts({ predicate }: Claim): boolean {
   return predicate?.when === 'at rest' && predicate.findBlocked !== undefined;
 }
 
-export class StuckScripts {
+/** Call this once all states are known. `roots` must include a state of each cycle. */
+export function findStuckScripts(
+  findings: Findings,
+  context: Omit<StuckContext, 'paths'>,
+  roots: ReadonlySet<number>,
+): void {
+  findings.judgeRest((claim, paths) =>
+    watchesScripts(claim) ? new StuckScripts({ ...context, paths }, claim).find(roots) : null,
+  );
+}
+
+class StuckScripts {
   private readonly scripts: BlockedScripts;
 
   constructor(

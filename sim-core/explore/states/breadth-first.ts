@@ -18,17 +18,20 @@ import { NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getLimits } from '../limits.ts';
 import { Recovery } from '../recovery/recovery.ts';
-import { watchesScripts } from '../recovery/stuck-scripts.ts';
+import { watchesScripts, findStuckScripts } from '../recovery/stuck-scripts.ts';
 import { CallIds } from './call-ids.ts';
 import { estimateStates } from './estimate.ts';
-import { toFinding, Findings, isModelCheckable } from './findings.ts';
-import type { ClaimStatus } from './findings.ts';
+import { toFinding, Findings, isModelCheckable, type ClaimStatus } from './findings.ts';
 import type { Move } from './moves.ts';
 import { addGap } from './gaps.ts';
 import { RecoveryCheck } from './recovery-check.ts';
 import { createPathResolver, resolvePath } from './resolve-path.ts';
-import { MAX_BYTES, type Reach } from '../../reports/search.ts';
-import type { SearchOptions, SearchReport } from '../../reports/search.ts';
+import {
+  MAX_BYTES,
+  type Reach,
+  type SearchOptions,
+  type SearchReport,
+} from '../../reports/search.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from './rows.ts';
 import { createMoveList, StateSpace, getPosition } from './space.ts';
 import { SymmetryCheck } from './symmetry-check.ts';
@@ -255,7 +258,7 @@ export class BreadthFirstSearch {
       this.findings.findCycles(graph, revisited);
       this.recovery?.prove(graph, revisited, this.check);
       if (this.callIds && !config.derived?.judgesOnlyRest)
-        this.findings.findStuckScripts({ config, seed: this.options.seed ?? 0, graph }, revisited);
+        findStuckScripts(this.findings, { config, seed: this.options.seed ?? 0, graph }, revisited);
       if (this.restartIfUnsound()) return;
     }
     this.reach = reach;

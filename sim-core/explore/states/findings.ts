@@ -5,7 +5,6 @@ import type { PredicateResult } from '../../checkers/predicate.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { TimedExample } from '../../lesson/timed-run.ts';
-import { StuckScripts, watchesScripts, type StuckContext } from '../recovery/stuck-scripts.ts';
 import { CONSTRAINED, CUT_OFF, CYCLE } from './end-gaps.ts';
 import { hasCycle, type StateGraph } from './livelock.ts';
 import type { Exercise } from './memories.ts';
@@ -143,11 +142,11 @@ export class Findings {
     }
   }
 
-  /** Call this once all states are known. `roots` must include a state of each cycle. */
-  findStuckScripts(context: Omit<StuckContext, 'paths'>, roots: ReadonlySet<number>): void {
+  /** Applies a further search to each claim that has neither a violation nor a gap. */
+  judgeRest(find: (claim: Claim, paths: PathResolver) => FoundRun | Gap | null): void {
     this.judged.forEach((claim, index) => {
-      if (!watchesScripts(claim) || this.violations.has(index) || this.gaps.has(index)) return;
-      const found = new StuckScripts({ ...context, paths: this.paths }, claim).find(roots);
+      if (this.violations.has(index) || this.gaps.has(index)) return;
+      const found = find(claim, this.paths);
       if (found && 'why' in found) this.gaps.set(index, found);
       else if (found) this.violations.set(index, found);
     });

@@ -18,7 +18,6 @@ import { serverMachine } from './server.machine.ts';
 import { TIMESTAMPED_INPUTS, type Settings } from './settings.ts';
 import type { StateMachine } from './state-machine.ts';
 
-export { jobs } from './jobs/jobs.ts';
 export type { ClientRequest } from './messages.ts';
 export { counter, lock, register, type StateMachine } from './state-machine.ts';
 

@@ -109,15 +109,13 @@ function layOutCuts(
 ): readonly Cut[] {
   const peers = names.map((_, place) => place);
   const pairs = peers.flatMap((a) => {
-    return peers.slice(a + 1).map((b) => ({ lanes: [a, b] as const, messages: 1 }));
+    return peers.slice(a + 1).map((b) => ({ lanes: [a, b] as const }));
   });
-  const size = { name: 'compact', radius: RADIUS, aside: 0, above: 0, below: 0 } as const;
-  const room = { width: WIDTH, height: HEIGHT };
   return computeCuts(partition, {
     names,
     pairs,
     peers,
-    layout: { shape: 'ring', size, room, at: spots },
+    layout: { size: { radius: RADIUS }, at: spots },
   });
 }
 

@@ -11,8 +11,12 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { asPartition, separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import { turnsRight, between, distance, type Point } from '../../../model/canvas/geometry.ts';
-import type { Placement } from './layout.ts';
-import type { LanePair } from './communication.ts';
+
+interface Placement {
+  /** Node centres, by lane. */
+  readonly at: readonly Point[];
+  readonly size: { readonly radius: number };
+}
 
 export interface Cut {
   readonly from: Point;
@@ -26,7 +30,7 @@ export interface CutContext {
   readonly names: readonly NodeId[];
   readonly layout: Placement;
   /** Every pair of lanes that exchange messages. */
-  readonly pairs: readonly LanePair[];
+  readonly pairs: readonly { readonly lanes: readonly [number, number] }[];
   /**
    * Lanes of the nodes on the ring. If no line separates the two sides, the cut separates only
    * these nodes.

@@ -8,9 +8,7 @@ import { pack, unpack } from '../../program/data.ts';
 import { CHANGED, EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
 import { SAVED_FIELD } from '../../program/machine.ts';
-import type { RoleDefinition } from '../definition.ts';
-import { namesVariable } from '../machine-code.ts';
-import type { MachineSource } from '../machine-definition.ts';
+import type { RoleDefinition, RoleMachine } from '../definition.ts';
 import { isReference, setEntries } from './entries.ts';
 import { isFlat, refuseHiddenState } from './survey.ts';
 import { Heap, type HeapOptions } from './heap.ts';
@@ -157,9 +155,9 @@ export class Keeper {
   }
 
   /** XState makes no copy of a context, so even a function that only reads would see a change. */
-  private checkUnread(machine: MachineSource, changed: readonly number[]): void {
+  private checkUnread(machine: RoleMachine, changed: readonly number[]): void {
     const { constants } = this.options;
-    const read = changed.find((number) => namesVariable(machine, constants?.getName(number) ?? ''));
+    const read = changed.find((number) => machine.namesVariable(constants?.getName(number) ?? ''));
     if (constants && read !== undefined) throw constants.refuseReuse(read);
   }
 
