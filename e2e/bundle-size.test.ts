@@ -7,13 +7,15 @@ import { listSolutionRegions } from '../sim-core/teaching/students-copy.ts';
 import { freshTest, plainTest } from './fixtures.ts';
 
 /** In kB (1,000 bytes), gzipped. */
-const MAX_KB = 252;
+const MAX_KB = 275;
 /** The cards have their own limit, because only they grow with the number of lessons. */
 const MAX_CARDS_KB = 60;
 /** The worker, before it loads a family. */
 const MAX_WORKER_KB = 150;
 /** All files of a first visit to a live system, with its worker and fonts. */
-const MAX_LIVE_KB = 755;
+const MAX_LIVE_KB = 825;
+/** What _Save for offline use_ stores in the browser, in MB. */
+const MAX_OFFLINE_MB = 30;
 
 for (const route of ['gallery', 'lab']) {
   plainTest(`the ${route} first loads at most ${MAX_KB} kB of JavaScript`, () => {
@@ -53,15 +55,17 @@ plainTest('XState is bundled only with the worker, which runs the state machines
   expect(findWorkerScripts().some((file) => read(file).includes('xstate.'))).toBe(true);
 });
 
-plainTest(
-  'the build is at most 29 MB, and has QuickJS once for the workers and the sandbox',
-  () => {
-    const files = readdirSync('dist', { recursive: true }).map((file) => statSync(`dist/${file}`));
-    expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThanOrEqual(29_000_000);
-    // This is the start of a WebAssembly module, in base 64.
-    expect(listScripts().filter((file) => read(file).includes('AGFzbQEAAAA'))).toHaveLength(2);
-  },
-);
+plainTest(`the offline copy has at most ${MAX_OFFLINE_MB} MB`, () => {
+  const { files } = JSON.parse(/= (.*);/.exec(read('lightcone-offline.js'))[1]);
+  const megabytes = files.reduce((sum, [path]) => sum + statSync(`dist/${path}`).size, 0) / 1e6;
+  expect(megabytes).toBeGreaterThan(10);
+  expect(megabytes).toBeLessThanOrEqual(MAX_OFFLINE_MB);
+});
+
+plainTest('the build has QuickJS once for the workers, and once for the sandbox', () => {
+  // This is the start of a WebAssembly module, in base 64.
+  expect(listScripts().filter((file) => read(file).includes('AGFzbQEAAAA'))).toHaveLength(2);
+});
 
 plainTest('the licences cover every graph, the assets and the code inside packages', () => {
   const licences = read('licenses.md');

@@ -12,16 +12,14 @@ import { batches } from './marks/batches.ts';
 import { breaks } from './marks/axis/breaks.ts';
 import { compressions } from './marks/axis/compressions.ts';
 import { cones } from './marks/cones.ts';
-import {
-  causes,
-  culprit,
-  cycle,
-  logNotes,
-  previousRun,
-  spanBars,
-  races,
-  divergence,
-} from './marks/deferred.ts';
+import { divergence } from './marks/divergence.ts';
+import { races } from './marks/races/races.ts';
+import { spanBars } from './marks/spans/span-bars.ts';
+import { previousRun } from './marks/previous-run.ts';
+import { logNotes } from './marks/log/log-notes.ts';
+import { cycle } from './marks/cycle/cycle.ts';
+import { culprit } from './marks/culprit.ts';
+import { causes } from './marks/causes.ts';
 import { overview } from './marks/overview/overview.ts';
 import { decided } from './marks/decided.ts';
 import { dots } from './marks/dots.ts';

@@ -33,6 +33,7 @@ const MODEL = [
   'scenarios/models/model-cards.ts?data',
   'scenarios/live/live-cards.ts?data',
   'd3-array',
+  'd3-scale',
 ];
 
 const SESSION = [
@@ -135,7 +136,6 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     '@codemirror/view',
     '@ts-morph/common',
     'cmdk',
-    'd3-scale',
     'hast',
     'hast-util-to-jsx-runtime',
     'minisearch',

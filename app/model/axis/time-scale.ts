@@ -13,11 +13,11 @@
  *     logical        ●──●──●──●──●──●──●──●
  *     warped         ●─●──●──●─●─────────●─●──●
  */
+import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { Times } from '../../../sim-core/trace/columns.ts';
 import { bisector } from 'd3-array';
 import type { Axis, Break, TimeScale, TimedRun } from './axis.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { createLinearScale, type LinearScale } from './linear-scale.ts';
 import { createLogicalScale } from './logical.ts';
 import { findIdlePeriods } from './idle-periods.ts';
 import { createStoryScale } from './story.ts';
@@ -102,8 +102,8 @@ export function createScaleWithBreaks(
 }
 
 /** Builds a scale that is linear before the run, between breaks and after the last break. */
-function buildLinearScale(ends: number, breaks: readonly Break[]): LinearScale {
-  if (breaks.length === 0) return createLinearScale([0, 1], [0, 1]);
+function buildLinearScale(ends: number, breaks: readonly Break[]): ScaleLinear<number, number> {
+  if (breaks.length === 0) return scaleLinear([0, 1], [0, 1]);
   const quiet = breaks.reduce((sum, { from, until }) => sum + until - from, 0);
   const length = ((ends - quiet) * BREAK_FRACTION) / Math.sqrt(breaks.length);
   const domain = [-ends, 0];
@@ -117,5 +117,5 @@ function buildLinearScale(ends: number, breaks: readonly Break[]): LinearScale {
     add(until, length);
   }
   add(2 * ends, 2 * ends - (domain.at(-1) ?? 0));
-  return createLinearScale(domain, range);
+  return scaleLinear(domain, range);
 }

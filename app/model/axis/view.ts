@@ -3,8 +3,8 @@
  * change it. A view is stored in simulated time. Zooms and pans are computed in axis units, so that
  * they feel the same in every part of the run. D3 handles gestures (`timeline/gestures.ts`).
  */
+import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { TimeScale, TimedRun } from './axis.ts';
-import { createLinearScale, type LinearScale } from './linear-scale.ts';
 
 /** A time range in microseconds of the run. */
 export interface TimeView {
@@ -21,9 +21,13 @@ export function fit(timeScale: TimeScale): TimeView {
 }
 
 /** Returns a scale from axis units to x that fits the whole run between `left` and `right`. */
-export function createFullScale(timeScale: TimeScale, left: number, right: number): LinearScale {
+export function createFullScale(
+  timeScale: TimeScale,
+  left: number,
+  right: number,
+): ScaleLinear<number, number> {
   const { from, until } = getFullRange(timeScale);
-  return createLinearScale([from, until], [left, right]);
+  return scaleLinear([from, until], [left, right]);
 }
 
 /** Returns a view of these times with a margin, or of the whole run if there are none. */

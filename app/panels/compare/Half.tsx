@@ -21,9 +21,6 @@ import { PartingLine } from './PartingLine.tsx';
 import { LEGEND_SOURCES } from './SharedCaption.tsx';
 import styles from './compare.module.css';
 import { getHalfSelection } from './select-pair.ts';
-import { installAnalysisMarks } from '../../timeline/marks/analysis-marks.ts';
-
-installAnalysisMarks();
 
 export interface HalfProps {
   readonly pair: RunPair;

@@ -11,15 +11,12 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { hitTest } from '../../timeline/hit.ts';
 import { computeLayout } from '../../timeline/layout.ts';
 import { layOutMinimap } from '../../timeline/marks/overview/minimap.ts';
-import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
 import { getNotes } from '../../timeline/plot/notes.ts';
 import type { Scene } from '../../timeline/scene.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { goTo, START, type Player } from '../../session/player.ts';
 import { arriveAtRecording, setFilter, showFailure } from '../../model/run/recording-view.ts';
-
-installRecordingMarks();
 
 /** Operation n has the id `bn`, the label `w n`, and one of 50 clients and two keys. */
 function listOperations(count: number): object[] {

@@ -8,9 +8,6 @@ import { ABSENT, compareRuns, SAME, type Comparison } from '../../model/run/comp
 import type { OpenRun } from '../../model/run/open-run.ts';
 import type { DisplayVerdict } from '../../model/text/tone.ts';
 import type { PreviousRun } from '../../timeline/plot/drawing.ts';
-import { installAnalysisMarks } from '../../timeline/marks/analysis-marks.ts';
-
-installAnalysisMarks();
 
 export interface PreviousRunDiff {
   readonly previousRun: PreviousRun;

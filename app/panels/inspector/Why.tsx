@@ -14,9 +14,6 @@ import { Button } from '../../ui/controls/Button.tsx';
 import styles from './inspector.module.css';
 import { countCone } from './cone-counts.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { installAnalysisMarks } from '../../timeline/marks/analysis-marks.ts';
-
-installAnalysisMarks();
 
 export interface WhyProps {
   readonly run: OpenRecording;

@@ -18,7 +18,6 @@ import { isSourceFile } from '../../session/protocol/source-file.ts';
 import { prepareImport } from '../../session/recording/import-client.ts';
 import { showRecording } from '../../session/show-recording.ts';
 import { followFile } from '../../session/visit.ts';
-import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
 import { listDroppedFiles } from './dropped-files.ts';
 import { isGradingCode, openDownload, prepareDownload } from './open-download.ts';
 
@@ -40,7 +39,6 @@ export async function openDropped(
 /** Opens the files' content, or shows an error. */
 export async function openByFormat(all: readonly File[], options: ImportOptions): Promise<void> {
   const files = all.filter(({ name }) => !name.endsWith('/'));
-  installRecordingMarks();
   const [first] = files;
   const isSmall = first !== undefined && files.length === 1 && first.size <= 3 * MAX_PACK_SIZE;
   const file = isSmall ? await toUtf8(first) : first;

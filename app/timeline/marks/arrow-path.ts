@@ -9,7 +9,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { clipX, distanceTo, line, pointAtX } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
 import { findStripBetween, getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
-import { findEventY } from './deferred.ts';
+import { findEventY } from './spans/span-rows.ts';
 import { measureLane } from './lane-boxes.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';

@@ -14,7 +14,7 @@ import {
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { isGuessedCause } from '../../../sim-core/trace/relatives.ts';
-import { findEventY } from './deferred.ts';
+import { findEventY } from './spans/span-rows.ts';
 
 export interface CausesMark {
   /** The path in causal order, from the earliest cause to the original event. */

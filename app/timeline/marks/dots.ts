@@ -16,7 +16,7 @@ import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getFocus } from '../plot/focus.ts';
 import { isMessageHidden } from './arrow-layout.ts';
-import { findEventY } from './deferred.ts';
+import { findEventY } from './spans/span-rows.ts';
 import { showsDetails } from './lane-boxes.ts';
 import { getTimeouts } from '../plot/timeouts.ts';
 import { getDrawings } from '../../model/trace-index/drawings.ts';

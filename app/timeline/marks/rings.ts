@@ -6,7 +6,7 @@ import type { Point } from '../../model/canvas/geometry.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../model/canvas/palette.ts';
 import type { Tone } from '../../model/text/tone.ts';
-import { findEventY } from './deferred.ts';
+import { findEventY } from './spans/span-rows.ts';
 
 export interface RingMark extends Point {
   readonly event: number;

@@ -19,7 +19,7 @@ import {
 import { getDrawings } from '../../model/trace-index/drawings.ts';
 import { getStrands } from '../../model/trace-index/strands.ts';
 import type { TraceIndex, Track } from '../../model/trace-index/trace-index.ts';
-import type { SpanTree } from '../../model/trace-index/spans/span-tree.ts';
+import { getSpanTree } from '../../model/trace-index/spans/span-tree.ts';
 
 /** A row before it is positioned. */
 export interface RowSpec {
@@ -55,9 +55,6 @@ export interface RowAssignment {
   readonly hidden: readonly number[];
   readonly unused?: readonly number[];
 }
-
-/** Set with the marks of recordings, so that the span tree's code is not in the first load. */
-export const spanTrees: { get?: (traceIndex: TraceIndex) => SpanTree | null } = {};
 
 const cache = new WeakMap<TraceIndex, WeakMap<Arrangement, RowAssignment>>();
 const defaultArrangements = new WeakMap<TraceIndex, Arrangement>();
@@ -120,7 +117,7 @@ function createRowSpecs(traceIndex: TraceIndex, { lane, folded, pinned, unfolded
     const needed = rowTracks.map((track) => (isSplit ? track.ownBars : track.bars));
     const bars = folded
       ? 0
-      : (spanTrees.get?.(traceIndex)?.lanes[lane]?.room ?? Math.max(0, ...needed));
+      : (getSpanTree(traceIndex)?.lanes[lane]?.room ?? Math.max(0, ...needed));
     const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
     return { ...fields, ...requests, members: [lane], bars, tracks: rowTracks };

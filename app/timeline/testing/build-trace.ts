@@ -6,11 +6,6 @@ import { recordTrace } from '../../../sim-core/trace/record.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { getTraceIndex, type TraceIndex } from '../../model/trace-index/trace-index.ts';
-import { installRecordingMarks } from '../marks/recording-marks.ts';
-import { installAnalysisMarks } from '../marks/analysis-marks.ts';
-
-installRecordingMarks();
-installAnalysisMarks();
 
 /**
  * An event's time in milliseconds and its non-default fields. `state` and `context` are those of

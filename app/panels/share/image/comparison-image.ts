@@ -16,9 +16,6 @@ import { nameRun } from '../../compare/compare-text.ts';
 import { createImage, layOutLegend, layOutRun, toImage } from './image.ts';
 import type { RunImage, ImageOptions } from './image.ts';
 import { getHalfSelection } from '../../compare/select-pair.ts';
-import { installAnalysisMarks } from '../../../timeline/marks/analysis-marks.ts';
-
-installAnalysisMarks();
 
 /** Returns the image of the single run if there is no comparison. */
 export function createComparisonImage(

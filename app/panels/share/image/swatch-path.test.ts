@@ -1,10 +1,8 @@
 /** Swatch paths as polylines. */
 import { expect, it } from 'vitest';
 import { listEntries } from '../../../timeline/legend.ts';
-import { installRecordingMarks } from '../../../timeline/marks/recording-marks.ts';
 import { boxPath } from '../../../timeline/plot/legend-entry.ts';
 import { parseSwatchPath } from './swatch-path.ts';
-import { installAnalysisMarks } from '../../../timeline/marks/analysis-marks.ts';
 
 it('reads absolute, relative and repeated commands', () => {
   const lines = parseSwatchPath('M1 7h18M18 4l6 3-6 3zm.5-1V9');
@@ -20,9 +18,6 @@ it('rounds a corner outwards', () => {
   expect(corner).not.toEqual([]);
   for (const { x, y } of corner) expect(Math.hypot(x - 16, y - 4)).toBeCloseTo(4);
 });
-
-installRecordingMarks();
-installAnalysisMarks();
 
 it.each(listEntries())('keeps the swatch of $kind inside its box', ({ swatch }) => {
   const points = swatch.flatMap(({ path }) => parseSwatchPath(path).flat());

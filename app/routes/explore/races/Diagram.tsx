@@ -9,9 +9,6 @@ import { CURVE } from './curve.ts';
 import { Curve } from './Curve.tsx';
 import type { DecisivePair } from './decisive-pairs.ts';
 import styles from './orders.module.css';
-import { installAnalysisMarks } from '../../../timeline/marks/analysis-marks.ts';
-
-installAnalysisMarks();
 
 export interface DiagramProps extends ExploreTarget {
   readonly deciding: readonly DecisivePair[];
