@@ -3,8 +3,8 @@
  * uses only the patterns that end in "!". It leaves out the tests, and so finds code that only
  * tests reach.
  *
- * Two JSDoc tags exempt an export: `@public` if families outside this repository may import it, and
- * `@internal` if it exists for a test.
+ * Two JSDoc tags exempt an export: `@internal` if it exists for a test, and `@public` if a bundle's
+ * host calls it by name.
  */
 import type { KnipConfig } from 'knip';
 
@@ -29,10 +29,6 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'scripts/bench/paxos-protocol.ts!',
     // The playground and `init` read these files as text.
     'examples/{,real-bugs/,hidden-bugs/,unseen-bugs/}*.ts!',
-    // All of its exports are public API for outside families.
-    'scenarios/vocabulary.ts!',
-    // No lesson uses the convergence checker. Outside families can.
-    'sim-core/checkers/progress/converges.ts!',
   ],
   project: [
     '**/*.{js,ts,tsx,css}!',

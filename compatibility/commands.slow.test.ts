@@ -1,17 +1,29 @@
-/** The commands keep the exit codes and JSON fields of earlier releases, and read their files. */
+/** The commands keep their exit codes and JSON fields, and read the files of earlier releases. */
 import { rmSync } from 'node:fs';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { COMMANDS } from '../cli/help/table.js';
-import of9150c62 from './testdata/commands-9150c62.json' with { type: 'json' };
-import ofF44e75c from './testdata/commands-f44e75c.json' with { type: 'json' };
+import SAMPLES from './testdata/commands.json' with { type: 'json' };
 import { listFields } from './testing/json-fields.ts';
 import { copyReleasedFiles } from './testing/released-folder.ts';
 import { runLine } from './testing/run-line.ts';
 
-/** If a release repeats an earlier command line, its sample has only the fields that it added. */
-const SAMPLES = [...of9150c62, ...ofF44e75c];
+const SHARDED = [
+  ['check', 'check store/counter --seeds 20 --cores 1'],
+  ['protocol', 'check ./deposit.ts --seeds 20 --cores 1'],
+  ['explore', 'explore store/last-seat --depth 12'],
+  [
+    'swarm',
+    'explore models/two-phase --variant forgets-a-vote --swarm --searches 4 --steps 500 --cores 1',
+  ],
+];
 
 const folder = copyReleasedFiles();
+beforeAll(async () => {
+  for (const [name, command] of SHARDED) {
+    for (const n of [1, 2])
+      await lightcone(`${command} --shard ${n}/2 --out shard-${name}-${n}.json`);
+  }
+}, 300_000);
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const results = new Map();
@@ -31,15 +43,7 @@ test.each(SAMPLES.map((one) => [one.command, one]))('%s', async (command, sample
   if (sample.code) expect(json.code).toBe(sample.code);
 });
 
-test.each([
-  ['check', 'check store/counter --seeds 20 --cores 1'],
-  ['protocol', 'check ./deposit.ts --seeds 20 --cores 1'],
-  ['explore', 'explore store/last-seat --depth 12'],
-  [
-    'swarm',
-    'explore models/two-phase --variant forgets-a-vote --swarm --searches 4 --steps 500 --cores 1',
-  ],
-])('the %s shards merge to the result of “%s”', async (name, command) => {
+test.each(SHARDED)('the %s shards merge to the result of “%s”', async (name, command) => {
   const { exit, json } = await lightcone(`merge shard-${name}-1.json shard-${name}-2.json --json`);
   const whole = await lightcone(`${command} --json`);
   expect({ exit, json }).toEqual({ exit: whole.exit, json: whole.json });

@@ -12,15 +12,7 @@ import type { Guide, DisplayNames, LabelTemplates } from '../sim-core/trace/guid
 /** Treats the sockets' own messages as background traffic, and shows their queues as a table. */
 export const SOCKETS = {
   keeps: [{ shape: 'sockets', title: 'Sockets' }],
-  transport: [
-    'zmtp.ready',
-    'zmtp.error',
-    'zmtp.subscribe',
-    'zmtp.cancel',
-    'tcp.window',
-    'tcp.fin',
-    'reconnect',
-  ],
+  transport: ['zmtp.ready', 'zmtp.error', 'zmtp.subscribe', 'tcp.window', 'tcp.fin', 'reconnect'],
 } as const satisfies Guide;
 
 export const ZEROMQ_WORDS: DisplayNames = {
@@ -28,7 +20,6 @@ export const ZEROMQ_WORDS: DisplayNames = {
     'zmtp.ready': 'handshake',
     'zmtp.error': 'refusal',
     'zmtp.subscribe': 'subscribe',
-    'zmtp.cancel': 'unsubscribe',
     'tcp.window': 'room',
     'tcp.fin': 'close',
   },

@@ -27,7 +27,7 @@ export function later(from: Instant, by: Micros): Instant {
   return at(from + by);
 }
 
-/** Converts milliseconds to microseconds. Throws if the result is not an integer. @public */
+/** Converts milliseconds to microseconds. Throws if the result is not an integer. */
 export function ms(millis: number): Micros {
   const micros = millis * 1000;
   assert(Number.isSafeInteger(micros), 'a duration must be a whole number of microseconds');

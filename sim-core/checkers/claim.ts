@@ -69,7 +69,7 @@ export interface HistoryModel {
   readonly initial: { readonly [key: string]: Json };
 }
 
-/** A claim without its monitor, as a catalogue lists it. @public */
+/** A claim without its monitor, as a catalogue lists it. */
 export type ClaimInfo = Omit<
   Claim,
   | 'monitor'
@@ -296,7 +296,6 @@ export function classifyConflict(
   return worstFirst.find((conflict) => outcomes.includes(conflict)) ?? null;
 }
 
-/** @public */
 export function holds(
   sentence: string,
   premises: number,
@@ -305,7 +304,6 @@ export function holds(
   return { outcome: 'holds', sentence, witness, premises };
 }
 
-/** @public */
 export function violated(sentence: string, witness: readonly number[], premises = 1): Judgement {
   return { outcome: 'violated', sentence, witness, premises };
 }

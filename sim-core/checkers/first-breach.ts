@@ -11,7 +11,6 @@ export type EventCheck = 'fine' | Judgement | null;
  * @param onSuccess the verdict if the claim holds: a phrase that gets a count appended ("A rank
  * adopted a newer root, 3 times."), or a function from the count to the sentence
  * @param createObserver creates the observer for one run
- * @public
  */
 export function firstBreach(
   info: ClaimInfo,

@@ -23,13 +23,8 @@ export interface ClaimMemory {
   monitor?(): Monitor;
 }
 
-/** Marks a claim that depends on elapsed time, which the model checker does not model. @public */
+/** Marks a claim that depends on elapsed time, which the model checker does not model. */
 export const NEEDS_TIME = 'needs time';
-
-/** Returns the claim, marked as depending on elapsed time. @public */
-export function timeDependent(claim: Claim): Claim {
-  return { ...claim, memory: NEEDS_TIME };
-}
 
 /** Returns the claim, marked to be checked only at the end of a run. */
 export function checkedAtEnd(claim: Claim): Claim {

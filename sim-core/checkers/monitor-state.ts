@@ -60,7 +60,7 @@ export function projectMap<K extends Key, Value>(
   return projected;
 }
 
-/** Returns the keys of a map whose values are irrelevant. @public */
+/** Returns the keys of a map whose values are irrelevant. */
 export function toKeySet(map: ReadonlyMap<Key, unknown>): MonitorState {
   return new Set(map.keys());
 }

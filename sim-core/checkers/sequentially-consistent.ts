@@ -1,9 +1,6 @@
-/**
- * Sequential consistency as a claim. Checks a run's history and produces a sentence and evidence.
- */
+/** The verdict on a history's sequential consistency, with its sentence and evidence. */
 import { unreachable } from '../base/assert.ts';
-import { historyClaim } from './history-claim.ts';
-import { holds, unknown, violated, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
+import { holds, unknown, violated, type Judgement } from './claim.ts';
 import {
   buildEvidence,
   MAX_HIGHLIGHTED,
@@ -11,29 +8,15 @@ import {
   describeKey,
   describePast,
   buildWitness,
+  type InitialStateLookup,
+  type CandidateOrder,
 } from './explain.ts';
-import type { InitialStateLookup, CandidateOrder } from './explain.ts';
 import type { HistoryOperation } from './history.ts';
 import { getInitialState, type LinearizabilityOptions } from './linearizability.ts';
 import type { AnyModel } from './models/all.ts';
 import { withQuotedStrings } from './models/format-value.ts';
 import { checkSequential, type SequentialResult, type StuckOrder } from './sequential.ts';
-import { markVacuity } from './vacuity.ts';
 import { formatNumber } from '../base/format.ts';
-
-/**
- * @param model the sequential model that the operations are checked against
- * @public
- */
-export function sequentiallyConsistent(
-  info: ClaimInfo,
-  model: AnyModel,
-  options: LinearizabilityOptions = {},
-): Claim {
-  return historyClaim(info, (operations) =>
-    markVacuity(judgeSequential(model, operations, options), model, operations),
-  );
-}
 
 /** Checks a history and returns the verdict's sentence, witness and evidence. */
 export function judgeSequential(

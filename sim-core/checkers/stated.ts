@@ -7,7 +7,7 @@ export type FactFields<Name extends FactName> = Omit<
   'fact'
 >;
 
-/** Returns the event's fields if it is a fact with this name, or else null. @public */
+/** Returns the event's fields if it is a fact with this name, or else null. */
 export function readFact<Name extends FactName>(
   { kind, type, data }: TraceEvent,
   name: Name,

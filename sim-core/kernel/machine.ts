@@ -48,7 +48,7 @@ export const EFFECT_ACTIONS = [
 /**
  * Returns XState's `setup` for a state machine with this context, these inputs and these timers.
  * Every delay gets the placeholder length 1, because XState fires an unknown delay immediately. The
- * kernel ignores that number and draws the duration from the part's `timers`. @public
+ * kernel ignores that number and draws the duration from the part's `timers`.
  */
 export function defineMachine<Context extends MachineContext, Input extends EventObject>() {
   return <const Timer extends string = never>(...timers: readonly Timer[]) =>
@@ -107,14 +107,14 @@ function attachRule<Wrapper extends object>(
   return Object.assign(wrapper, { rule, direct });
 }
 
-/** A guard. The transition is taken if the rule returns true. @public */
+/** A guard. The transition is taken if the rule returns true. */
 export function when<C, I>(rule: Rule<C, I, boolean>) {
   return attachRule(({ context, event }: Args<C, I>): boolean => rule(context, event), rule);
 }
 
 /**
  * Assigns the context fields that the rule returns. XState types an assign by the machine's whole
- * input union, so the result is cast to just the rule's context and input. @public
+ * input union, so the result is cast to just the rule's context and input.
  */
 export function update<C extends MachineContext, I extends EventObject>(
   rule: Rule<C, I, Partial<C>>,
@@ -151,77 +151,73 @@ export function getHandlerRule(action: unknown): HandlerRule | null {
     : null;
 }
 
-/** Sends the messages that the rule returns (zero or more). @public */
+/** Sends the messages that the rule returns (zero or more). */
 export function send<C, I>(rule: Rule<C, I, Outgoing | readonly Outgoing[]>) {
   return effect('send', (context: C, input: I) => toList(rule(context, input)), rule);
 }
 
-/** @public */
 export function broadcast<C, I>(rule: Rule<C, I, Broadcast>) {
   return effect('broadcast', rule);
 }
 
-/** Replies to the sender of the current input, or to zero or more parked requests. @public */
+/** Replies to the sender of the current input, or to zero or more parked requests. */
 export function reply<C, I>(rule: Rule<C, I, ReplyEffect | readonly ReplyEffect[]>) {
   return effect('reply', rule);
 }
 
-/** Forwards an input. The receiver replies to the original sender. @public */
+/** Forwards an input. The receiver replies to the original sender. */
 export function forward<C, I>(rule: Rule<C, I, Forward>) {
   return effect('forward', rule);
 }
 
-/** Passes zero or more inputs to other parts of this node, in order. @public */
+/** Passes zero or more inputs to other parts of this node, in order. */
 export function call<C, I>(rule: Rule<C, I, PartCall | readonly PartCall[]>) {
   return effect('call', rule);
 }
 
-/** Opens an instance of a part of this node. @public */
+/** Opens an instance of a part of this node. */
 export function open<C, I>(rule: Rule<C, I, Open>) {
   return effect('open', rule);
 }
 
-/** Closes an instance of a part of this node, which may be the caller itself. @public */
+/** Closes an instance of a part of this node, which may be the caller itself. */
 export function close<C, I>(rule: Rule<C, I, Close>) {
   return effect('close', rule);
 }
 
-/** Sets or restarts a keyed timer. The part's `timers` give its duration. @public */
+/** Sets or restarts a keyed timer. The part's `timers` give its duration. */
 export function setTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
   return effect('setTimer', rule);
 }
 
-/** @public */
 export function clearTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
   return effect('clearTimer', rule);
 }
 
-/** Writes the durable fields to disk. Later effects wait until the write is synced. @public */
+/** Writes the durable fields to disk. Later effects wait until the write is synced. */
 export function persist() {
   return { type: 'persist' } as const;
 }
 
-/** @public */
 export function begin<C, I>(rule: Rule<C, I, Begin>) {
   return effect('begin', rule);
 }
 
-/** @public */
 export function end<C, I>(rule: Rule<C, I, End>) {
   return effect('end', rule);
 }
 
-/** Records the facts that the rule returns (zero or more). @public */
+/** Records the facts that the rule returns (zero or more). */
 export function fact<C, I>(rule: Rule<C, I, Fact | readonly Fact[]>) {
   return effect('fact', (context: C, input: I) => toList(rule(context, input)), rule);
 }
 
-/** Records a note for the user. No code reads notes. @public */
+/** Records a note for the user. No code reads notes. */
 export function note<C, I>(rule: Rule<C, I, string>) {
   return effect('note', rule);
 }
 
-/** Exits the node's process with this exit code. Later effects do not run. @public */
+/** Exits the node's process with this exit code. Later effects do not run. */
 export function exit<C, I>(rule: Rule<C, I, number>) {
   return effect('exit', rule);
 }

@@ -109,7 +109,7 @@ export interface NodeSpec {
 
 /**
  * XState's `input` for a starting state machine. It includes clocks and a random number if `reads`
- * lists them for the input type `start`. @public
+ * lists them for the input type `start`.
  */
 export interface PartInput extends Readings {
   readonly self: { readonly node: NodeId; readonly part: string };
@@ -130,7 +130,7 @@ export interface PartInput extends Readings {
 }
 
 /**
- * Defines a part. Throws an error that names the problem if its state machine is impure. @public
+ * Defines a part. Throws an error that names the problem if its state machine is impure.
  */
 export function definePart(part: Part): Part {
   assert(
@@ -169,7 +169,7 @@ function declareDelays(part: Part): Part {
   return { ...part, machine: machine.provide({ delays }) };
 }
 
-/** Defines a node. Its parts are sorted by name, so their order does not matter. @public */
+/** Defines a node. Its parts are sorted by name, so their order does not matter. */
 export function defineNode(name: NodeId, group: string, parts: readonly Part[]): NodeSpec {
   // These characters are reserved. Links are named `A>B` and connections `A<>B`, and `$node` stands
   // for the node that triggered a fault.

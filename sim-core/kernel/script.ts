@@ -53,21 +53,14 @@ export type ScriptedFault = TimedFault | TriggeredFault | CrashAfter;
 /** Draws the faults of one run before it starts. They are added to the script. */
 export type FaultDrawer = (choices: Choices) => readonly ScriptedFault[];
 
-/** @public */
 export function at(time: Micros, fault: Fault): TimedFault {
   return { at: time, fault };
 }
 
-/** @public */
 export function when(
   pattern: Pattern,
   fault: Fault,
   options: Pick<TriggeredFault, 'after' | 'chance' | 'times'> = {},
 ): TriggeredFault {
   return { when: pattern, fault, ...options };
-}
-
-/** @public */
-export function crashAfter(node: NodeId, part: string, effect: EffectBoundary, n = 0): CrashAfter {
-  return { crashAfter: { node, part, effect, n } };
 }

@@ -8,7 +8,8 @@ import type { TraceEvent } from './event.ts';
 import type { Payload } from './effects.ts';
 import type { Fact } from './facts.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from './part.ts';
-import { at, crashAfter, when } from './script.ts';
+import { at, when } from './script.ts';
+import { crashAfter } from '../testing/crash-after.ts';
 import { crash, restart, type Fault } from '../network/faults.ts';
 import { voice, type OutsideMessage } from './testing/voice.ts';
 

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { ms } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import { at, crashAfter, when, type ScriptedFault } from '../kernel/script.ts';
+import { at, when, type ScriptedFault } from '../kernel/script.ts';
+import { crashAfter } from '../testing/crash-after.ts';
 import { THAT_NODE, crash, isolate, partition, pause, restart, resume } from '../network/faults.ts';
 import { checkInterventions, checkScript } from './check-script.ts';
 

@@ -9,7 +9,6 @@ import type { FaultModel } from './fault-model.ts';
 import type { Introduction } from './introduction.ts';
 import type { Lesson, ThemeInfo } from './lesson.ts';
 
-/** @public */
 export interface Family {
   /** Folder name and prefix of the family's lesson ids: `raft`. */
   readonly id: string;

@@ -197,7 +197,6 @@ export function getLivenessModel(model: MinimalModel): Result<MinimalModel> {
  * Attaches the family to its scenarios and sorts them in lesson order. `validateFamily` reports
  * missing and unlisted scenarios.
  * @param searched the stored search results, by lesson
- * @public
  */
 export function scenariosOf(
   family: Family,

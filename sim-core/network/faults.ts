@@ -109,12 +109,10 @@ export function heal(): Fault {
   return { type: 'heal' };
 }
 
-/** @public */
 export function crash(node: NodeId, unsynced?: 'lost' | 'torn'): Fault {
   return { type: 'crash', node, ...(unsynced ? { unsynced } : {}) };
 }
 
-/** @public */
 export function restart(node: NodeId, disk?: 'empty'): Fault {
   return { type: 'restart', node, ...(disk ? { disk } : {}) };
 }

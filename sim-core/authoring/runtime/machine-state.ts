@@ -72,7 +72,7 @@ export function readMachineState(
   );
 }
 
-export function toMachineState(node: NodeReading, actor: ActorReading): object {
+function toMachineState(node: NodeReading, actor: ActorReading): object {
   const { see } = node;
   const value = unpack(actor.value);
   const state = { value, context: actor.context, [SOURCE]: [node, actor] };
@@ -112,7 +112,7 @@ function getSharing(node: NodeReading): Sharing {
 const GUARDS = new WeakMap<Chart, FieldGuard>();
 
 /** Lets a claim read an optional field, but not a misspelt one. */
-export function getContextGuard(machine: MachineSource, chart: Chart): FieldGuard {
+function getContextGuard(machine: MachineSource, chart: Chart): FieldGuard {
   const known = GUARDS.get(chart);
   if (known) return known;
   const optional = new Set<string>();

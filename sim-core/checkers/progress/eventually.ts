@@ -24,7 +24,6 @@ import { toWitness } from '../stated.ts';
 /**
  * @param test creates the observer for one run, whose first judgement is final
  * @param otherwise the verdict's sentence if the observer gives no judgement
- * @public
  */
 export function eventually(
   info: ClaimInfo,

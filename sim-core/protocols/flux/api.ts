@@ -84,7 +84,7 @@ export function reconnect(): PartCall {
   return { part: 'flux', type: 'reconnect' };
 }
 
-/** Asks the service to end a pending request (RFC 6, Cancellation). @public */
+/** Asks the service to end a pending request (RFC 6, Cancellation). */
 export function cancel(future: string): PartCall {
   return { part: 'flux', type: 'cancel', payload: { future } };
 }

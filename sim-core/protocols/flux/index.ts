@@ -15,7 +15,6 @@ import { brokerMachine, type BrokerConfig } from './broker.machine.ts';
 import { handleMachine, timeoutHandleMachine } from './handle.machine.ts';
 import { isBroker, rankName } from './rules.ts';
 
-/** @public */
 export { cancel, reconnect } from './api.ts';
 export { respondToRequest, invoke, listen, serve, start } from './api.ts';
 export { publish, respond, rpc, subscribe } from './api.ts';

@@ -36,17 +36,6 @@ export function commit(ops: readonly Op[], flags: readonly CommitFlag[] = []): P
   });
 }
 
-/** A named commit to which `nprocs` clients each contribute operations. @public */
-export function fence(name: string, nprocs: number, ops: readonly Op[]): PartCall {
-  return invoke({
-    topic: 'kvs.fence',
-    payload: { namespace: PRIMARY, ops, flags: [], fence: { name, nprocs } },
-    operation: 'fence',
-    key: name,
-    args: { key: name, nprocs },
-  });
-}
-
 /** Sends the request without waiting. The program receives the response under the future's name. */
 export function startCommit(future: string, ...ops: readonly Op[]): PartCall {
   return start(future, commitRpc(ops, []));
@@ -120,21 +109,6 @@ export function waitVersion(rootseq: number): PartCall {
 export function watch(future: string, key: string, flags: readonly WatchFlag[]): PartCall {
   const payload = { key, flags: ['WATCH', ...flags], namespace: PRIMARY };
   return start(future, { topic: 'kvs-watch.lookup', flags: ['streaming'], payload });
-}
-
-/** Test hook that stops the client's rank from adopting new roots until `unpause`. @public */
-export function pause(): PartCall {
-  return setrootPause('pause');
-}
-
-/** @public */
-export function unpause(): PartCall {
-  return setrootPause('unpause');
-}
-
-function setrootPause(operation: 'pause' | 'unpause'): PartCall {
-  const payload = { namespace: PRIMARY };
-  return invoke({ topic: `kvs.setroot-${operation}`, payload, operation, key: '.' });
 }
 
 /**

@@ -52,9 +52,7 @@ describe('each-commit-name-answered-once', () => {
     expect(check(name, twice, true).outcome).toBe('violated');
   });
 
-  it('covers fences and asynchronous commits', () => {
-    const fence = [begins('A', 'A#1', 'fence', 'up'), sends('A', 'rank1', 'A#1')];
-    expect(check(name, fence).sentence).toBe("A's fence of up got no response.");
+  it('covers asynchronous commits', () => {
     const started = [sends('A', 'rank1', 'A#1'), committed('A#1', 1)];
     expect(check(name, started).sentence).toBe("A's commit got no response.");
     expect(check(name, [...started, answers])).toMatchObject({ outcome: 'holds', premises: 1 });

@@ -222,7 +222,7 @@ function eachCommitAnsweredOnce(): Claim {
 }
 
 /** A user's commit has the name of its command. */
-const COMMITS: readonly string[] = ['commit', 'fence', 'put', 'launch'];
+const COMMITS: readonly string[] = ['commit', 'put', 'launch'];
 
 function findResponses({ copies }: RequestRecord): readonly number[] {
   return copies.filter(({ direction }) => direction === 'back').map(({ event }) => event);

@@ -81,7 +81,6 @@ export function createFollowerMachine(settings: KvsSettings) {
       ...createRequestHandlers(unknown, missing),
       ...createEventHandlers(settings),
       'kvs.commit': relayCommit,
-      'kvs.fence': relayCommit,
       response: [
         {
           guard: when(rules.isError),
@@ -145,9 +144,7 @@ export function createLeaderMachine(settings: KvsSettings) {
       ...createRequestHandlers(unknown, missing),
       ...createEventHandlers(settings),
       'kvs.commit': acceptCommit,
-      'kvs.fence': acceptCommit,
       'kvs.relaycommit': relayed,
-      'kvs.relayfence': relayed,
       ...(settings.namespaces.length > 1 ? namespaceHandlers : {}),
     },
   });
@@ -250,11 +247,6 @@ function createRequestHandlers<Unknown, Missing>(unknown: Unknown, missing: Miss
       { actions: update(waiting.awaitVersion) },
     ],
     'kvs.load': [missing, { actions: call(objects.respondToLoad) }],
-    'kvs.setroot-pause': [unknown, { actions: [update(rules.pause), call(rules.acknowledge)] }],
-    'kvs.setroot-unpause': [
-      unknown,
-      { actions: [call(rules.replaySetroots), update(rules.unpause), call(rules.acknowledge)] },
-    ],
     'kvs.namespace-list': { actions: call(rules.list) },
     'kvs.dropcache': { actions: [update(objects.dropCache), call(rules.acknowledge)] },
   };
@@ -264,17 +256,14 @@ function createRequestHandlers<Unknown, Missing>(unknown: Unknown, missing: Miss
 function createEventHandlers({ namespaces, answersFirst }: KvsSettings) {
   const respondToCommits = call(rules.acknowledgeCommits);
   const adopt = [fact(rules.reportAdopted), update(rules.adopt)];
-  const setroot = [
-    { guard: when(rules.isPaused), actions: update(rules.queueSetroot) },
-    {
-      actions: [
-        ...(answersFirst ? [respondToCommits, ...adopt] : [...adopt, respondToCommits]),
-        update(rules.removeCommits),
-        call(waiting.wake),
-        update<Kvs, Setroot>(waiting.removeWoken),
-      ],
-    },
-  ];
+  const setroot = {
+    actions: [
+      ...(answersFirst ? [respondToCommits, ...adopt] : [...adopt, respondToCommits]),
+      update(rules.removeCommits),
+      call(waiting.wake),
+      update<Kvs, Setroot>(waiting.removeWoken),
+    ],
+  };
   const error = { actions: [call(rules.rejectCommits), update(rules.removeCommits)] };
   const removed = { actions: [call(rules.rejectWaiting), update(rules.removeRoot)] };
   return Object.fromEntries(

@@ -19,36 +19,39 @@ import {
   type Version,
 } from './messages.ts';
 import { removeWoken as forgetWokenIn, wake as wakeIn } from './wait-version.ts';
-import { getCommitName, newRoot, findRoot, getRootVersion, withRoot } from './rules.ts';
-import type { CommitsInProgress, Kvs } from './rules.ts';
-import { applyOps, listKeys, countMergeable, unroll } from './transaction.ts';
-import type { Op, Transaction, TransactionRequest } from './transaction.ts';
+import {
+  getCommitName,
+  newRoot,
+  findRoot,
+  getRootVersion,
+  withRoot,
+  type CommitsInProgress,
+  type Kvs,
+} from './rules.ts';
+import {
+  applyOps,
+  listKeys,
+  countMergeable,
+  unroll,
+  type Op,
+  type Transaction,
+} from './transaction.ts';
 import { computeBlobref, getCachedDir, EMPTY_DIR, normalizeKey, type TreeObj } from './treeobj.ts';
 
 // The ready queue.
 
-/**
- * Returns the error that prevents queuing a commit, or 0. Rank 0 knows all namespaces and the size
- * of each fence.
- */
-function validateCommit(kvs: Kvs, { namespace, fence }: Commit | Relaycommit): number {
-  const root = findRoot(kvs, namespace);
-  if (!root) return ERRNO.EOPNOTSUPP;
-  const openFence = root.fences?.find(({ name }) => name === fence?.name);
-  return openFence && openFence.nprocs !== fence?.nprocs ? ERRNO.EINVAL : 0;
+/** Rank 0 knows all namespaces, so it refuses a commit to any other. */
+export function isInvalid(kvs: Kvs, { namespace }: Commit | Relaycommit): boolean {
+  return !findRoot(kvs, namespace);
 }
 
-export function isInvalid(kvs: Kvs, commit: Commit | Relaycommit): boolean {
-  return validateCommit(kvs, commit) !== 0;
-}
-
-export function rejectLocal(kvs: Kvs, commit: Commit): PartCall {
-  return respond(commit.msg, { errnum: validateCommit(kvs, commit) });
+export function rejectLocal(_kvs: Kvs, commit: Commit): PartCall {
+  return respond(commit.msg, { errnum: ERRNO.EOPNOTSUPP });
 }
 
 /** A relayed commit has no response, so its error is published like any other commit error. */
-export function rejectRelayed(kvs: Kvs, commit: Relaycommit): PartCall {
-  return publishError(commit.namespace, [commit.name], validateCommit(kvs, commit));
+export function rejectRelayed(_kvs: Kvs, commit: Relaycommit): PartCall {
+  return publishError(commit.namespace, [commit.name], ERRNO.EOPNOTSUPP);
 }
 
 /** Queues a local client's commit, under the name that later identifies its waiting request. */
@@ -56,18 +59,11 @@ export function queueLocal(kvs: Kvs, commit: Commit): Partial<Kvs> {
   return queue(kvs, { ...commit, type: 'kvs.relaycommit', name: getCommitName(kvs) });
 }
 
-/** Queues a commit. A fence is held aside until its last request has arrived. */
-export function queue(kvs: Kvs, commit: Relaycommit): Partial<Kvs> {
-  const { namespace, name, ops, flags, fence, msg } = commit;
-  const { ready = [], fences = [] } = findRoot(kvs, namespace) ?? {};
-  const openFence = fences.find((entry) => entry.name === fence?.name);
-  const others = fences.filter((entry) => entry !== openFence);
-  const requests = [...(openFence?.requests ?? []), { name, ops, request: msg.request }];
-  if (fence && requests.length < fence.nprocs) {
-    return withRoot(kvs, namespace, { fences: [...others, { ...fence, requests, flags }] });
-  }
-  const queued = { ready: [...ready, { requests, flags }] };
-  return withRoot(kvs, namespace, openFence ? { ...queued, fences: others } : queued);
+export function queue(kvs: Kvs, { namespace, name, ops, flags, msg }: Relaycommit): Partial<Kvs> {
+  const { ready = [] } = findRoot(kvs, namespace) ?? {};
+  return withRoot(kvs, namespace, {
+    ready: [...ready, { name, ops, request: msg.request, flags }],
+  });
 }
 
 /** Returns the namespaces that have queued transactions. */
@@ -117,13 +113,9 @@ function getTransactions(kvs: Kvs): readonly Transaction[] {
   return (findRoot(kvs, namespace)?.ready ?? []).slice(0, merged);
 }
 
-function getRequests(kvs: Kvs): readonly TransactionRequest[] {
-  return getTransactions(kvs).flatMap(({ requests }) => requests);
-}
-
 /** Returns the batch's operations, each with its request. */
-function getOps(kvs: Kvs): readonly (Op & Pick<TransactionRequest, 'request'>)[] {
-  return getRequests(kvs).flatMap(({ ops, request }) => ops.map((op) => ({ ...op, request })));
+function getOps(kvs: Kvs): readonly (Op & Pick<Transaction, 'request'>)[] {
+  return getTransactions(kvs).flatMap(({ ops, request }) => ops.map((op) => ({ ...op, request })));
 }
 
 export function wantsCheckpoint(kvs: Kvs): boolean {
@@ -186,7 +178,7 @@ function getNextVersion(kvs: Kvs): InNamespace & Version {
 export function reportCommits(kvs: Kvs): Fact[] {
   const { namespace: store, rootseq: version } = getNextVersion(kvs);
   const { entries } = getCurrentTxn(kvs);
-  const done = getRequests(kvs).map(({ request }): Fact => ({ fact: 'executed', request }));
+  const done = getTransactions(kvs).map(({ request }): Fact => ({ fact: 'executed', request }));
   const changes = getOps(kvs).map(({ key, request }, index): Fact => {
     const value = getContents(kvs, entries[index] ?? null);
     return { fact: 'committed', store, key: normalizeKey(key), version, value, for: request };
@@ -223,7 +215,7 @@ export function removeWoken(kvs: Kvs): Partial<Kvs> {
 /** Publishes the setroot. It is small, since it lists only the commit names and their keys. */
 export function announce(kvs: Kvs): PartCall {
   const { namespace } = getCurrentTxn(kvs);
-  const names = getRequests(kvs).map(({ name }) => name);
+  const names = getTransactions(kvs).map(({ name }) => name);
   const payload = {
     namespace,
     ...getRootVersion(kvs, namespace),
@@ -235,7 +227,7 @@ export function announce(kvs: Kvs): PartCall {
 
 export function announceError(kvs: Kvs): PartCall {
   const { namespace, errnum } = getCurrentTxn(kvs);
-  const names = getRequests(kvs).map(({ name }) => name);
+  const names = getTransactions(kvs).map(({ name }) => name);
   return publishError(namespace, names, errnum);
 }
 

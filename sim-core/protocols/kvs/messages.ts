@@ -15,26 +15,18 @@ export const PRIMARY = 'primary';
 export type Version = { readonly rootseq: number; readonly rootref: Blobref };
 
 /** A client's commit, sent to its own rank's module. The response is a `Version`. */
-export type Commit = ModuleRequest<'kvs.commit' | 'kvs.fence', InNamespace & CommitFields>;
+export type Commit = ModuleRequest<'kvs.commit', InNamespace & CommitFields>;
 type CommitFields = {
   readonly ops: readonly Op[];
   readonly flags: readonly CommitFlag[];
-  /** Only in `kvs.fence`. */
-  readonly fence?: Fence;
 };
-
-/**
- * A commit shared by several clients (`flux_kvs_fence`). Once `nprocs` requests with the same name
- * have arrived, their operations are applied as one transaction. Removed upstream in 2025.
- */
-export type Fence = { readonly name: string; readonly nprocs: number };
 
 /**
  * A commit that a follower relays to rank 0. There is no response. The setroot event acknowledges
  * the commit by listing its name.
  */
 export type Relaycommit = ModuleRequest<
-  'kvs.relaycommit' | 'kvs.relayfence',
+  'kvs.relaycommit',
   InNamespace & CommitFields & { readonly name: string }
 >;
 
@@ -74,9 +66,6 @@ export type WaitVersion = ModuleRequest<
 export type Load = ModuleRequest<'kvs.load', { readonly ref: Blobref }>;
 export type LoadResponse = { readonly object: Dir | Val };
 
-/** flux-core's test hook. The rank adopts no new root until it is unpaused. */
-export type SetrootPause = ModuleRequest<'kvs.setroot-pause' | 'kvs.setroot-unpause', InNamespace>;
-
 type Dropcache = ModuleRequest<'kvs.dropcache'>;
 
 export type NamespaceCreate = ModuleRequest<'kvs.namespace-create', InNamespace>;
@@ -108,7 +97,6 @@ export type KvsRequest =
   | Getroot
   | WaitVersion
   | Load
-  | SetrootPause
   | Dropcache
   | NamespaceList;
 

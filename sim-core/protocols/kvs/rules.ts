@@ -11,14 +11,12 @@ import { ERRNO, respond, rpc, subscribe, type Msg, type Response } from '../flux
 import type {
   Commit,
   CommitError,
-  Fence,
   Getroot,
   InNamespace,
   KvsRequest,
   NamespaceList,
   NamespaceRemoved,
   Setroot,
-  SetrootPause,
   Subscribed,
   Version,
 } from './messages.ts';
@@ -52,16 +50,9 @@ export type Root = Version & {
   /** Local commits that are waiting for their setroot, by name. */
   readonly transaction_requests: { readonly [name: string]: Msg };
   readonly wait_version_list: readonly VersionWait[];
-  /** Setroots queued during a pause, or null if not paused. */
-  readonly setroot_queue: readonly SavedInput[] | null;
   /** Rank 0: queued transactions, in order. */
   readonly ready: readonly Transaction[];
-  /** Rank 0: incomplete fences. */
-  readonly fences?: readonly PendingFence[];
 };
-
-/** A fence with the requests that have arrived so far. */
-type PendingFence = Fence & Transaction;
 
 /** A request that waits for an object, or for a namespace's root. */
 type ObjectWait = { readonly until: string; readonly again: SavedInput };
@@ -90,7 +81,7 @@ export function findRoot({ namespaces }: Kvs, namespace: string): Root | undefin
 }
 
 export function newRoot(version: Version): Root {
-  const noRequests = { transaction_requests: {}, wait_version_list: [], setroot_queue: null };
+  const noRequests = { transaction_requests: {}, wait_version_list: [] };
   return { ...version, ...noRequests, ready: [] };
 }
 
@@ -280,23 +271,13 @@ export function park(kvs: Kvs, { namespace, msg }: Commit): Partial<Kvs> {
 }
 
 /** @returns a request without a response, since the setroot acknowledges it */
-export function relay(kvs: Kvs, { namespace, ops, flags, fence, msg }: Commit): PartCall {
-  const payload = { namespace, name: getCommitName(kvs), ops, flags, ...(fence ? { fence } : {}) };
-  const topic = fence ? 'kvs.relayfence' : 'kvs.relaycommit';
+export function relay(kvs: Kvs, { namespace, ops, flags, msg }: Commit): PartCall {
+  const payload = { namespace, name: getCommitName(kvs), ops, flags };
   const oneWay = { matchtag: 0, flags: ['noresponse'] } as const;
-  return rpc({ topic, nodeid: 0, payload, ...oneWay, about: msg.request });
+  return rpc({ topic: 'kvs.relaycommit', nodeid: 0, payload, ...oneWay, about: msg.request });
 }
 
 // The setroot and error events.
-
-export function isPaused(kvs: Kvs, { namespace }: Setroot): boolean {
-  return (findRoot(kvs, namespace)?.setroot_queue ?? null) !== null;
-}
-
-export function queueSetroot(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
-  const queue = findRoot(kvs, setroot.namespace)?.setroot_queue ?? [];
-  return withRoot(kvs, setroot.namespace, { setroot_queue: [...queue, saveInput(setroot)] });
-}
 
 /**
  * Responds to the local commits in this version. The response contains this rank's current root
@@ -340,23 +321,6 @@ export function reportAdopted(kvs: Kvs, setroot: Setroot): Fact[] {
 export function adopt(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
   const { namespace, rootseq, rootref } = setroot;
   return isNewer(kvs, setroot) ? withRoot(kvs, namespace, { rootseq, rootref }) : {};
-}
-
-// kvs.setroot-pause and -unpause
-
-/** Starts queuing setroots. Keeps any that are already queued. */
-export function pause(kvs: Kvs, { namespace }: SetrootPause): Partial<Kvs> {
-  const setroot_queue = findRoot(kvs, namespace)?.setroot_queue ?? [];
-  return withRoot(kvs, namespace, { setroot_queue });
-}
-
-export function unpause(kvs: Kvs, { namespace }: SetrootPause): Partial<Kvs> {
-  return withRoot(kvs, namespace, { setroot_queue: null });
-}
-
-/** Replays the queued setroots in arrival order. */
-export function replaySetroots(kvs: Kvs, { namespace }: SetrootPause): PartCall[] {
-  return (findRoot(kvs, namespace)?.setroot_queue ?? []).map(replayInput);
 }
 
 export function acknowledge(_kvs: Kvs, { msg }: { readonly msg: Msg }): PartCall {

@@ -111,7 +111,7 @@ describe('merging takes', () => {
     ['a NO_MERGE transaction alone', [['NO_MERGE'], [], []], 1],
     ['a SYNC transaction alone', [['SYNC'], []], 1],
   ])('%s', (_, queue, merged) => {
-    const ready = queue.map((flags) => ({ requests: [], flags }));
+    const ready = queue.map((flags) => ({ flags }));
     expect(countMergeable(ready)).toBe(merged);
   });
 });

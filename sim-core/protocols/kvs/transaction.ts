@@ -29,20 +29,14 @@ export type Op = {
 
 export type CommitFlag = 'NO_MERGE' | 'SYNC';
 
-/** One client's part of a transaction (`treq_t`). */
-export type TransactionRequest = {
+/** A transaction queued at rank 0, to be applied atomically. */
+export type Transaction = {
   /** `transaction_req.<rank>.<counter>`, which identifies the waiting client's request. */
   readonly name: string;
   readonly ops: readonly Op[];
+  readonly flags: readonly CommitFlag[];
   /** The client's request, for the trace. */
   readonly request: string;
-};
-
-/** A transaction queued at rank 0, to be applied atomically. */
-export type Transaction = {
-  /** One request, or one per client for a fence. */
-  readonly requests: readonly TransactionRequest[];
-  readonly flags: readonly CommitFlag[];
 };
 
 /**

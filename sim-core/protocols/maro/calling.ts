@@ -1,6 +1,6 @@
 /**
- * Sending calls: `send`, `scatter`, `broadcast`, their non-blocking *i* forms, `reply` and
- * `forward`. Defines the messages that they create and the values that they return.
+ * Sending calls: `send`, `scatter`, `broadcast`, their non-blocking *i* forms, and `reply`.
+ * Defines the messages that they create and the values that they return.
  *
  *     isend        its session's id                 send        the same, and then `receive_by_id`
  *     iscatter     an id per peer                   scatter     on what the other form returns
@@ -11,15 +11,7 @@ import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Begin, PartCall } from '../../kernel/effects.ts';
 import { sendTo } from '../zeromq/index.ts';
-import {
-  afterReply,
-  forwardMessage,
-  replyTo,
-  type Forward,
-  type Message,
-  type Reply,
-  type SessionType,
-} from './messages.ts';
+import { afterReply, replyTo, type Message, type Reply, type SessionType } from './messages.ts';
 import { isListed, getPeers, senderTo, type Call, type Proxy } from './proxy.ts';
 
 interface CallSource {
@@ -61,11 +53,6 @@ export interface BroadcastCall extends CallSource {
 
 export interface ReplyCall extends CallSource, Reply {
   readonly type: 'reply';
-  readonly message: Message;
-}
-
-export interface ForwardCall extends CallSource, Forward {
-  readonly type: 'forward';
   readonly message: Message;
 }
 
@@ -136,7 +123,7 @@ export function isUnknownType(proxy: Proxy, { component_type }: BroadcastCall): 
   return proxy.options.version !== 'v0.1' && !Object.hasOwn(proxy.peers, component_type);
 }
 
-/** The fields that the sender adds to a reply or a forwarded message. */
+/** The fields that the sender adds to a reply. */
 function signature(proxy: Proxy) {
   const { options, self, messages } = proxy;
   return { version: options.version, self, message_id: `${self}-${messages + 1}` };
@@ -149,18 +136,8 @@ export function beginReply(proxy: Proxy, { from, message, ...options }: ReplyCal
   return { messages: proxy.messages + 1, call };
 }
 
-export function beginForward(
-  proxy: Proxy,
-  { from, message, ...options }: ForwardCall,
-): Partial<Proxy> {
-  const sent = forwardMessage(message, options, signature(proxy));
-  const after = afterReply(message, sent, proxy.options.version);
-  const call = newCall('forward', from, { outbox: [sent], message: after });
-  return { messages: proxy.messages + 1, call };
-}
-
 /** v0.1 reads the session type of every message, and fails on a plain `Message`. */
-export function hasNoSession({ options }: Proxy, { message }: ReplyCall | ForwardCall): boolean {
+export function hasNoSession({ options }: Proxy, { message }: ReplyCall): boolean {
   return options.version === 'v0.1' && message.session_type === undefined;
 }
 

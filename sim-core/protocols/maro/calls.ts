@@ -56,11 +56,6 @@ export function reply(message: Message, options: Reply = {}): PartCall {
   return callProxy('reply', { message, ...options });
 }
 
-/** @param options may have another tag and payload @public */
-export function forward(message: Message, destination: string, options: Reply = {}): PartCall {
-  return callProxy('forward', { message, destination, ...options });
-}
-
 export function closeProxy(): PartCall {
   return callProxy('close');
 }

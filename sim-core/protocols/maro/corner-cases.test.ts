@@ -4,7 +4,6 @@ import { runCase } from './testing/case.ts';
 
 const reply = (id, session, from = 'worker_1') => ({ arrives: id, session, from, tag: 'result' });
 const job = { arrives: 'q1', session: 'w1', from: 'worker_1', tag: 'job' };
-const RECEIVE = { call: 'receive' };
 
 it('receive_by_id(None) fails in v0.1 and returns immediately in later versions', () => {
   const steps = [{ ...job }, { call: 'receive_by_id', ids: null }];
@@ -26,22 +25,4 @@ it('v0.1 loses replies taken from the cache before it finds too many', () => {
     { returns: ['d'], cache: { s1: ['a'], s2: ['b', 'c'] } },
     { error: 'ValueError', cache: { s2: ['b', 'c'] } },
   ]);
-});
-
-it('v0.1 treats a forwarded payload of 0 as absent', () => {
-  const steps = [job, RECEIVE, { call: 'forward', message: 'q1', to: 'worker_2', payload: 0 }];
-  const sentIn = (version) => runCase(steps, version)[1].sends[0].payload;
-  expect(sentIn('v0.1')).toEqual({});
-  expect(sentIn('v0.3')).toBe(0);
-});
-
-it('v0.3 replies to itself after forwarding a message, and exits', () => {
-  const steps = [
-    job,
-    RECEIVE,
-    { call: 'forward', message: 'q1', to: 'worker_2' },
-    { call: 'reply', message: 'q1' },
-  ];
-  expect(runCase(steps, 'v0.3').at(-1)).toEqual({ exit: 64 });
-  expect(runCase(steps, 'v0.1').at(-1)).toMatchObject({ sends: [{ to: 'worker_1' }] });
 });

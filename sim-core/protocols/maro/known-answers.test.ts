@@ -22,6 +22,6 @@ test.each(CASES)('v0.1: $case', ({ steps, built, v01 }) => {
   expect(runCase(steps, 'v0.1')).toEqual(v01 ?? built);
 });
 
-test('there are 33 cases', () => {
-  expect(CASES).toHaveLength(33);
+test('there are 32 cases', () => {
+  expect(CASES).toHaveLength(32);
 });

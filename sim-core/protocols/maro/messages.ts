@@ -1,6 +1,6 @@
 /**
  * Messages: `Message` and `SessionMessage` with their original field names
- * (`maro/communication/message.py`). Replying and forwarding differ between versions:
+ * (`maro/communication/message.py`). Replying differs between versions:
  *
  *               v0.1                                  v0.2 and v0.3
  *     reply     a new message; the old one stays      the message that was received is changed
@@ -44,10 +44,6 @@ export interface Reply {
   readonly ack_reply?: boolean;
 }
 
-export interface Forward extends Reply {
-  readonly destination: NodeId;
-}
-
 /** Creates the reply to a message, with a new `message_id`. */
 export function replyTo(
   message: Message,
@@ -75,31 +71,8 @@ function getReplyStage(session_type: SessionType, isAck: boolean): SessionStage 
   return isAck ? 'task_receive' : 'task_complete';
 }
 
-/** Creates a forwarded message. The final reply goes to the forwarder, not the original sender. */
-export function forwardMessage(
-  message: Message,
-  { destination, tag, payload }: Forward,
-  sender: { readonly version: Version; readonly self: NodeId; readonly message_id: string },
-): Message {
-  const isV01 = sender.version === 'v0.1';
-  return {
-    ...message,
-    tag: tag || message.tag,
-    source: isV01 ? sender.self : message.destination,
-    destination,
-    payload: isV01 && isFalsy(payload) ? message.payload : (payload ?? null),
-    message_id: sender.message_id,
-    ...(message.session_type && isV01 ? { session_type: 'task' } : {}),
-  };
-}
-
-/** True if Python treats the value as false, as in `payload if payload else ...`. */
-function isFalsy(value: Json = null): boolean {
-  return typeof value === 'object' ? Object.keys(value ?? {}).length === 0 : !value;
-}
-
 /**
- * Returns the received message as it is after a reply or forward. v0.2 and v0.3 mutate it, so a
+ * Returns the received message as it is after a reply. v0.2 and v0.3 mutate it, so a
  * process that replies twice addresses the second reply to itself.
  */
 export function afterReply(message: Message, sent: Message, version: Version): Message {

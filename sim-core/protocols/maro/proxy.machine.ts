@@ -52,7 +52,6 @@ type Input =
   | calling.ScatterCall
   | calling.BroadcastCall
   | calling.ReplyCall
-  | calling.ForwardCall
   | reading.ReceiveCall
   | reading.ReceiveByIdCall;
 
@@ -84,17 +83,6 @@ const idle = {
         ],
       },
       { target: 'beginning', actions: update(calling.beginReply) },
-    ],
-    forward: [
-      {
-        guard: when(calling.hasNoSession),
-        target: 'raising',
-        actions: [
-          update(calling.beginForward),
-          update(answering.setException({ error: 'AttributeError' })),
-        ],
-      },
-      { target: 'beginning', actions: update(calling.beginForward) },
     ],
     receive: { target: 'reading', actions: update(reading.beginReceive) },
     receive_by_id: [

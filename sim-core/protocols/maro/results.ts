@@ -32,7 +32,7 @@ function listPeerNames(peers: Proxy['peers']): Json {
 /**
  * Calls with a single recipient. If they send nothing, they return None instead of an empty list.
  */
-const TO_ONE: ReadonlySet<string> = new Set(['send', 'isend', 'reply', 'forward']);
+const TO_ONE: ReadonlySet<string> = new Set(['send', 'isend', 'reply']);
 
 /**
  * Returns the replies of a blocking call, the IDs of a non-blocking one, or the message of

@@ -10,8 +10,6 @@
 import { expect, it } from 'vitest';
 import { ratio } from '../../base/integers.ts';
 import { ms } from '../../base/time.ts';
-import type { ClaimInfo } from '../../checkers/claim.ts';
-import { converges, type SettledCondition } from '../../checkers/progress/converges.ts';
 import { readFact } from '../../checkers/stated.ts';
 import type { Intervention } from '../../kernel/interventions.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
@@ -40,8 +38,9 @@ const healed: Intervention = { do: 'fault', at: HEALED, fault: { type: 'liveness
 
 it('a healed majority replies to a command, whatever else stays broken', () => {
   const silent = seeds(RUNS).filter((seed) => {
-    const { answers, wrong } = runWith(seed, [swarm, healed]);
-    expect(wrong, `seed ${seed}`).toEqual([]);
+    const { answers, wrong, hasLeader, isWaiting } = runWith(seed, [swarm, healed]);
+    const converged = { wrong: [], hasLeader: true, isWaiting: false };
+    expect({ wrong, hasLeader, isWaiting }, `seed ${seed}`).toEqual(converged);
     return answers === 0;
   });
   expect(silent, 'seeds without a reply').toEqual([]);
@@ -58,10 +57,7 @@ it('does not converge if a server that receives nothing deposes every leader', (
   const silent = runs.filter(({ answers }) => answers === 0);
   expect(silent.length).toBeGreaterThan(0);
   expect(silent.length).toBeLessThan(RUNS / 4);
-  for (const { wrong } of silent) {
-    expect(wrong).toMatchObject([{ claim: 'converges', outcome: 'violated' }]);
-    expect(wrong[0]?.sentence).toMatch(/got no response.*: C waited for a response to its add/);
-  }
+  for (const run of silent) expect(run).toMatchObject({ wrong: [], isWaiting: true });
 });
 
 it('keeps its leader under every partition with PreVote and CheckQuorum', () => {
@@ -80,20 +76,32 @@ function seeds(count: number): number[] {
 
 /**
  * Returns the number of acks after healing, the number of leaders deposed after the cluster had
- * time to settle, and the verdicts that do not hold.
+ * time to settle, and the verdicts that do not hold. `isWaiting` is true if the run ends with a
+ * command that has waited for a second since the healing.
  */
 function runWith(seed: number, interventions: readonly Intervention[], cluster = CLUSTER) {
   let answers = 0;
   let deposed = 0;
+  let askedAt = Infinity;
+  let newest = { node: '', term: 0 };
   const spec = { scenario: '', variant: '', parameters: {}, seed, interventions };
   const recorder: Recorder = {
-    event({ kind, type, why, at }) {
+    event(event) {
+      const { kind, type, why, at, node } = event;
+      const leads = readFact(event, 'leads');
+      if (leads && leads.term > newest.term) newest = { node, term: leads.term };
+      if (node === newest.node && (kind === 'crash' || readFact(event, 'resigns')))
+        newest.node = '';
+      if (kind === 'begin') askedAt = Math.max(at, HEALED);
+      if (kind === 'end' && why === 'ok') askedAt = Infinity;
       if (kind === 'end' && why === 'ok' && at > HEALED) answers++;
       if (kind === 'fact' && type === 'resigns' && at > HEALED + ms(1000)) deposed++;
     },
   };
   const { verdicts } = runCluster(cluster, spec, { stepper, recorder });
-  return { answers, deposed, wrong: verdicts.filter(({ outcome }) => outcome !== 'holds') };
+  const wrong = verdicts.filter(({ outcome }) => outcome !== 'holds');
+  const isWaiting = askedAt < CONVERGED - ms(1000);
+  return { answers, deposed, wrong, hasLeader: newest.node !== '', isWaiting };
 }
 
 function cluster(more: Partial<RaftOptions> = {}): Cluster {
@@ -118,36 +126,8 @@ function cluster(more: Partial<RaftOptions> = {}): Cluster {
       rules: [{ type: 'latency', latency: { shape: 'uniform', low: ms(1), high: ms(10) } }],
     },
     script: [],
-    claims: [...safety(), converges(CONVERGES, { within: ms(1000), settled: hasLeader() })],
+    claims: safety(),
     ends: CONVERGED,
-  };
-}
-
-const CONVERGES: ClaimInfo = {
-  name: 'converges',
-  kind: 'eventually',
-  sentence:
-    'Once a majority is healed, it has a leader and replies to every command within a second.',
-  source: 'In Search of an Understandable Consensus Algorithm, section 5.6',
-};
-
-/** Holds if the newest leader is still leader. It may be a working server outside the core. */
-function hasLeader(): SettledCondition {
-  return {
-    otherwise: 'There is no leader in the newest term',
-    watch() {
-      let newest: { readonly node: string; readonly term: number } | null = null;
-      return {
-        see(event) {
-          const leads = readFact(event, 'leads');
-          const isNewer = leads !== null && (newest === null || newest.term < leads.term);
-          if (isNewer) newest = { node: event.node, term: leads.term };
-          const isOver = event.kind === 'crash' || readFact(event, 'resigns') !== null;
-          if (isOver && event.node === newest?.node) newest = null;
-        },
-        holds: () => newest !== null,
-      };
-    },
   };
 }
 

@@ -5,23 +5,13 @@ import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
 import { crash } from '../../network/faults.ts';
-import {
-  callSocket,
-  connectTo,
-  recvFrom,
-  sendTo,
-  setTopic,
-  simplifiedSocket,
-  socket,
-} from './index.ts';
+import { callSocket, connectTo, recvFrom, sendTo, simplifiedSocket, socket } from './index.ts';
 import { play, puppet } from './testing/puppet.ts';
 
 const send = (body, ...envelope) => sendTo('it', { as: 'message', body, envelope, timeout: 0 });
 const recv = recvFrom('it', { timeout: 0 });
 const close = callSocket('it', 'close');
 const open = (set?) => callSocket('it', 'open', set);
-const subscribe = setTopic('it', 'subscribe', 't');
-const unsubscribe = setTopic('it', 'unsubscribe', 't');
 const disconnect = connectTo('it', 'disconnect', 'A/it');
 const to = (node, options = {}) => ({ connects: [`${node}/it`], ...options });
 
@@ -38,42 +28,6 @@ function collectResults(sockets, steps, script = []) {
   const results = play(nodes, script).told.filter(({ node }) => node === 'A');
   return results.map(({ error, body }) => error || (body ?? 'ok'));
 }
-
-describe('a SUB filters when it reads', () => {
-  const sockets = { B: ['PUB'], A: ['SUB', to('B', { topics: ['t', 'u'] })] };
-  const publish = (body, topic) => ['B', send(body, topic)];
-
-  it.each([
-    [
-      'permanently discards a message on a cancelled topic',
-      [unsubscribe, recv, subscribe, recv],
-      ['EAGAIN', 'EAGAIN'],
-    ],
-    [
-      'skips it and reads the next matching message',
-      [publish(2, 'u'), publish(3, 't'), unsubscribe, recv, recv],
-      [2, 'EAGAIN'],
-    ],
-    ['reads it after subscribing again', [unsubscribe, subscribe, recv], [1]],
-    ['counts subscriptions', [subscribe, unsubscribe, recv], [1]],
-  ])('%s', (_, steps, results) => {
-    expect(collectResults(sockets, [publish(1, 't'), ...steps])).toEqual(results);
-  });
-
-  it('skips topics from before a reopen, which a connecting PUB still sends', () => {
-    const bound = { A: ['SUB', { topics: ['u'] }], B: ['PUB', to('A')] };
-    const steps = [
-      subscribe,
-      recv,
-      close,
-      open(),
-      recvFrom('it'),
-      publish(1, 't'),
-      publish(2, 'u'),
-    ];
-    expect(collectResults(bound, steps)).toEqual(['EAGAIN', 2]);
-  });
-});
 
 describe('an XPUB', () => {
   const subscriber = ['SUB', to('A', { topics: ['t'] })];
@@ -97,8 +51,8 @@ describe('an XPUB', () => {
     [true, subscribes],
     [false, 'EAGAIN'],
   ])('reads a repeated subscription if verbose: %s', (verbose, second) => {
-    const sockets = { A: ['XPUB', { verbose }], B: subscriber };
-    expect(collectResults(sockets, [['B', subscribe], recv, recv])).toEqual([subscribes, second]);
+    const sockets = { A: ['XPUB', { verbose }], B: subscriber, C: subscriber };
+    expect(collectResults(sockets, [recv, recv])).toEqual([subscribes, second]);
   });
 });
 

@@ -10,7 +10,7 @@ import { assert } from '../../base/assert.ts';
 import type { Address } from '../../base/names.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import type { ConnectCall, LifecycleCall, RecvCall, SendCall, TopicCall } from './messages.ts';
+import type { ConnectCall, LifecycleCall, RecvCall, SendCall } from './messages.ts';
 import {
   getLingerTime,
   getReconnectDelay,
@@ -92,11 +92,6 @@ export function recvFrom(part: string, options: CallArgs<RecvCall> = {}): PartCa
 /** `zmq_connect` and `zmq_disconnect` on an open socket. There is no result. */
 export function connectTo(part: string, type: ConnectCall['type'], to: Address): PartCall {
   return { part, type, payload: { to } };
-}
-
-/** `ZMQ_SUBSCRIBE` and `ZMQ_UNSUBSCRIBE` on an open SUB. There is no result. @public */
-export function setTopic(part: string, type: TopicCall['type'], topic: string): PartCall {
-  return { part, type, payload: { topic } };
 }
 
 /** `zmq_socket` (to reopen), `zmq_close` and `zmq_ctx_term`. */

@@ -50,11 +50,6 @@ export interface RecvCall {
   readonly timeout?: Micros;
 }
 
-export interface TopicCall {
-  readonly type: 'subscribe' | 'unsubscribe';
-  readonly topic: string;
-}
-
 /** After `disconnect`, the messages queued for that address are still sent, as `LINGER` allows. */
 export interface ConnectCall {
   readonly type: 'connect' | 'disconnect';
@@ -127,7 +122,7 @@ export interface RejectionMessage extends ConnectionMessage {
 }
 
 export interface TopicCommand extends ConnectionMessage {
-  readonly type: 'zmtp.subscribe' | 'zmtp.cancel';
+  readonly type: 'zmtp.subscribe';
   readonly topic: string;
 }
 

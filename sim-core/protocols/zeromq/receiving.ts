@@ -11,7 +11,6 @@ import { updatePipe, isReportDue, take, type Pipe } from './pipe.ts';
 import { getIdentity } from './routing.ts';
 import { getPartName } from './sending.ts';
 import { mapPipes, FOREVER, getMarks, option, withPipe, type Socket } from './socket.ts';
-import { hasMatch } from './topics.ts';
 
 /** Adds a message that has arrived to its connection's inbox. */
 export function arrive(socket: Socket, data: DataMessage): Partial<Socket> {
@@ -46,7 +45,7 @@ export function cannotRead({ type }: Socket): boolean {
 }
 
 export function hasMessage(socket: Socket): boolean {
-  return socket.type === 'SUB' ? hasMatch(socket) : findNextPipe(socket) !== undefined;
+  return findNextPipe(socket) !== undefined;
 }
 
 /** True for a non-blocking call. Checked when no message is queued. */

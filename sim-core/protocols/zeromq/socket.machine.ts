@@ -183,7 +183,6 @@ const always = {
     { actions: establish },
   ],
   'zmtp.subscribe': { actions: update(topics.addSubscription) },
-  'zmtp.cancel': { actions: update(topics.removeSubscription) },
   connect: { actions: [update(connecting.addConnection), send(connecting.greetOne)] },
   disconnect: [
     {
@@ -192,8 +191,6 @@ const always = {
     },
     { actions: disconnect },
   ],
-  subscribe: { actions: [send(topics.sendSubscribe), update(topics.subscribe)] },
-  unsubscribe: { actions: [send(topics.sendCancel), update(topics.unsubscribe)] },
   rcvtimeo: {
     actions: [fact(receiving.resumes), call(receiving.timedOut), update(receiving.stop)],
   },
@@ -319,23 +316,14 @@ const unordered = createMachines({
 });
 
 const announce = [send(topics.announceSubscriptions), update(topics.markAnnounced)];
-const discard = [send(topics.reportDiscarded), update(topics.discardUnsubscribed)];
 
 const subscriber = createMachines({
   open: {
-    always: [
-      { guard: when(topics.mustAnnounce), actions: announce },
-      { guard: when(topics.mustDiscard), actions: discard },
-      write,
-      read,
-    ],
+    always: [{ guard: when(topics.mustAnnounce), actions: announce }, write, read],
     on: {
       ...always,
       send: onSend,
-      recv: [
-        { guard: when(topics.findsOnlyUnsubscribed), actions: [...discard, ...returnNoMessage] },
-        ...onRecv,
-      ].map(startingWith(...announce)),
+      recv: onRecv.map(startingWith(...announce)),
     },
   },
 });

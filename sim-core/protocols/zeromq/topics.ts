@@ -5,46 +5,11 @@
 import { parseAddress } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import { findPipe } from './connecting.ts';
-import type {
-  Fin,
-  LinkChange,
-  Message,
-  ReadyMessage,
-  RecvCall,
-  TopicCall,
-  TopicCommand,
-} from './messages.ts';
+import type { Fin, LinkChange, Message, ReadyMessage, TopicCommand } from './messages.ts';
 import { updatePipe, type Pipe } from './pipe.ts';
-import { mapPipes, option, withPipe, type Socket } from './socket.ts';
+import { option, withPipe, type Socket } from './socket.ts';
 
 // SUB.
-
-export function subscribe({ topics }: Socket, { topic }: TopicCall): Partial<Socket> {
-  return { topics: [...topics, topic] };
-}
-
-export function unsubscribe({ topics }: Socket, { topic }: TopicCall): Partial<Socket> {
-  const index = topics.indexOf(topic);
-  return { topics: topics.filter((_, n) => n !== index) };
-}
-
-/** Every subscription is sent, even a repeated one. Only the last cancel of a topic is sent. */
-export function sendSubscribe(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
-  return broadcastCommand(socket, 'zmtp.subscribe', topic);
-}
-
-export function sendCancel(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
-  const isLast = socket.topics.filter((one) => one === topic).length === 1;
-  return isLast ? broadcastCommand(socket, 'zmtp.cancel', topic) : [];
-}
-
-function broadcastCommand(
-  { pipes }: Socket,
-  type: TopicCommand['type'],
-  topic: string,
-): readonly Outgoing[] {
-  return pipes.filter(({ state }) => state === 'up').map((pipe) => command(pipe, type, topic));
-}
 
 function command({ peer, connection }: Pipe, type: string, topic: string): Outgoing {
   return { to: peer, type, payload: { connection, topic } };
@@ -79,57 +44,6 @@ export function markAnnounced({ pipes }: Socket): Partial<Socket> {
   return { pipes: pipes.map(({ silent: _silent, ...pipe }) => pipe) };
 }
 
-/**
- * A SUB also filters when its program reads. It discards messages up to the first one that matches.
- */
-export function discardUnsubscribed(socket: Socket): Partial<Socket> {
-  return mapPipes(socket, (pipe) => {
-    const count = countUnsubscribed(socket, pipe);
-    if (count === 0) return pipe;
-    const rest = updatePipe(pipe, { inbox: pipe.inbox?.slice(count) ?? [], read: 0 });
-    return rest.state === 'gone' && !rest.inbox ? null : rest;
-  });
-}
-
-/** Discarded messages free their slots in the publisher's queue. */
-export function reportDiscarded(socket: Socket): readonly Outgoing[] {
-  return socket.pipes.flatMap((pipe) => {
-    const { state, peer, connection, read = 0 } = pipe;
-    const count = countUnsubscribed(socket, pipe);
-    if (count === 0 || state !== 'up') return [];
-    return [{ to: peer, type: 'tcp.window', payload: { connection, read: read + count } }];
-  });
-}
-
-export function mustDiscard(socket: Socket): boolean {
-  return socket.reader !== null && hasUnsubscribed(socket);
-}
-
-/**
- * True if a non-blocking `recv` finds only messages that match no subscription. That call discards
- * them too.
- */
-export function findsOnlyUnsubscribed(socket: Socket, { timeout }: RecvCall): boolean {
-  return timeout === 0 && hasUnsubscribed(socket) && !hasMatch(socket);
-}
-
-export function hasMatch(socket: Socket): boolean {
-  return socket.pipes.some(({ inbox }) => inbox?.some((message) => matches(socket, message)));
-}
-
-function hasUnsubscribed(socket: Socket): boolean {
-  return socket.pipes.some((pipe) => countUnsubscribed(socket, pipe) > 0);
-}
-
-function countUnsubscribed(socket: Socket, { inbox = [] }: Pipe): number {
-  const first = inbox.findIndex((message) => matches(socket, message));
-  return first < 0 ? inbox.length : first;
-}
-
-function matches({ topics }: Socket, { envelope: [topic = ''] }: Message): boolean {
-  return topics.some((prefix) => topic.startsWith(prefix));
-}
-
 // PUB and XPUB. An XPUB reads the first subscription to a topic and the last cancel as messages.
 
 /**
@@ -145,14 +59,6 @@ export function addSubscription(socket: Socket, { topic, ...on }: TopicCommand):
   const isFirst = !socket.pipes.some(({ topics }) => topics?.includes(topic));
   const shouldNotify = isFirst || option(socket, 'verbose');
   return { pipes: notify(socket, pipe, updated, shouldNotify ? { subscribes: topic } : null) };
-}
-
-export function removeSubscription(
-  socket: Socket,
-  { topic, ...on }: TopicCommand,
-): Partial<Socket> {
-  const pipe = findPipe(socket, on);
-  return pipe === undefined ? {} : { pipes: cancel(socket, pipe, topic) };
 }
 
 /** A subscriber has closed its socket, which cancels its subscriptions. */

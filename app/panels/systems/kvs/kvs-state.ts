@@ -12,7 +12,6 @@ const KVS = {
     [PRIMARY]: {
       rootref: 'string',
       rootseq: 'number?',
-      setroot_queue: 'json',
       ready: ['json'],
       wait_version_list: ['json'],
       transaction_requests: {},

@@ -8,15 +8,19 @@ import { computeRanks, type RankRow } from './ranks.ts';
 import { kvsRun } from './testing/instance.ts';
 import { computeStoreStep } from '../shared/store-step.ts';
 
-/** Rank 1 pauses root updates from 20 ms to 60 ms. */
+/** Rank 0's messages to rank 1 are held from 20 ms to 60 ms. */
 const run = kvsRun({
   size: 2,
   clients: {
     A: [0, { 10: put('1'), 30: put('2'), 40: put('3') }],
-    B: [1, { 20: kvs.pause(), 60: kvs.unpause() }],
     C: [1, { 42: kvs.waitVersion(3) }],
   },
-  script: [at(ms(80), crash('rank0')), at(ms(90), restart('rank0'))],
+  script: [
+    at(ms(20), { type: 'clog', from: 'rank0', to: 'rank1' }),
+    at(ms(60), { type: 'unclog', from: 'rank0', to: 'rank1' }),
+    at(ms(80), crash('rank0')),
+    at(ms(90), restart('rank0')),
+  ],
 });
 
 function put(value: string) {
@@ -25,8 +29,8 @@ function put(value: string) {
 
 it.each([
   [0, '0 leader', '0'],
-  [35, '2 leader', '1, 1 behind, setroot paused, 1 held back'],
-  [50, '3 leader', '1, 2 behind, setroot paused, 2 held back, 1 client waiting for a version'],
+  [35, '2 leader', '1, 1 behind'],
+  [50, '3 leader', '1, 2 behind, 1 client waiting for a version'],
   [70, '3 leader', '3'],
   [85, 'none down', '3'],
   // There was no checkpoint, so rank 0 loses its state and rank 1 has to restart.

@@ -21,7 +21,7 @@ export interface RankRow {
   readonly adopted: number | null;
   /** Number of cached tree objects. */
   readonly objects: number;
-  /** Pending work: "2 commits queued", "setroot paused, 1 held back". */
+  /** Pending work: "2 commits queued", "1 commit awaiting a reply". */
   readonly waits: readonly string[];
   readonly changed: { readonly version: boolean; readonly objects: boolean };
 }
@@ -64,12 +64,10 @@ function findAdoption(trace: Trace, { node, version }: Adoption, until: number):
 }
 
 function describePending(rank: ReturnType<typeof readRank>): readonly string[] {
-  const queue = rank.setroot_queue;
   const parked = Object.keys(rank.transaction_requests).length;
   const queued = rank.ready.length;
   const waiters = rank.wait_version_list.length;
   return [
-    Array.isArray(queue) ? `setroot paused, ${queue.length} held back` : '',
     queued === 0 ? '' : `${count(queued, 'commit')} queued`,
     parked === 0 ? '' : `${count(parked, 'commit')} awaiting a reply`,
     waiters === 0 ? '' : `${count(waiters, 'client')} waiting for a version`,

@@ -5,6 +5,8 @@ import { kvs } from '../../../../sim-core/protocols/kvs/index.ts';
 import { kvsRun } from './testing/instance.ts';
 import { computeTree, type KvsTreeRow } from './tree.ts';
 import { computeStoreStep } from '../shared/store-step.ts';
+import { at } from '../../../../sim-core/kernel/script.ts';
+import { ms } from '../../../../sim-core/base/time.ts';
 
 const REPLACED: Op = {
   key: 'job',
@@ -29,8 +31,9 @@ const run = kvsRun({
       },
     ],
     B: [1, { 15: kvs.lookup('shop.car') }],
-    C: [1, { 34: kvs.pause(), 37: kvs.lookup('job.state') }],
+    C: [1, { 37: kvs.lookup('job.state') }],
   },
+  script: [at(ms(40), { type: 'clog', from: 'rank0', to: 'rank1' })],
 });
 
 it.each([

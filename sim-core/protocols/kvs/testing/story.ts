@@ -8,12 +8,11 @@
  *     ranks 1 behind=5          kvs-watch lags by this time, and starts from its own root
  *     ranks 2 breaks=unnoticed  a connection breaks, and no broker restarts
  *     client A 2                a client of rank 2
- *     A put test 2              append, unlink, get; version, wait 3; pause, unpause, dropcache
+ *     A put test 2              append, unlink, get; version, wait 3; dropcache
  *     A put test 2 SYNC         with this flag
  *     A create x                remove, list; A put test 2 namespace=x
  *     A watch test WATCH_UNIQ   with these flags; cancel test
  *     A stream test             chunk by chunk, once; also takes flags
- *     A fence up 3 a 1          one part of a commit shared by three clients
  *     A reconnect               after its broker was down
  *     A link test a             a symlink to `a`, in a directory that is put as a whole
  *     A put a 1 & B put a 2 @4  two in one second, the second 4 ms later
@@ -103,16 +102,12 @@ function parseCalls(client: string, { command, from }: Chapter) {
 const CALLS: Readonly<Record<string, (...words: string[]) => PartCall>> = {
   put: (key = '', value = '', ...flags) => kvs.commit([kvs.put(key, value)], flags as CommitFlag[]),
   append: (key = '', value = '') => kvs.commit([kvs.append(key, value)]),
-  fence: (name = '', of = '', key = '', value = '') =>
-    kvs.fence(name, Number(of), [kvs.put(key, value)]),
   link: (key = '', target = '') => kvs.commit([{ key, flags: [], dirent: dirWithSymlink(target) }]),
   unlink: (key = '') => kvs.commit([kvs.unlink(key)]),
   get: (key = '') => kvs.lookup(key),
   start: (future = '', key = '') => kvs.startLookup(future, key),
   version: () => kvs.getVersion(),
   wait: (rootseq) => kvs.waitVersion(Number(rootseq)),
-  pause: () => kvs.pause(),
-  unpause: () => kvs.unpause(),
   dropcache: () => invoke({ topic: 'kvs.dropcache', operation: 'dropcache', key: '.' }),
   create: (namespace = '') => namespaceCall('create', namespace),
   remove: (namespace = '') => namespaceCall('remove', namespace),

@@ -168,7 +168,6 @@ function toCall(step: Step, names: SessionNames): Omit<TimedCall, 'at'> {
     receive: () => calls.receive(),
     receive_by_id: () => calls.receiveById(toSessionIds(step, names), timeout),
     reply: (one: Message) => calls.reply(one, { ...given, ack_reply: step.ack ?? false }),
-    forward: (one: Message) => calls.forward(one, first, given),
   };
   return { about: message, asks: all[call as keyof typeof all] };
 }
@@ -217,7 +216,7 @@ class ResultReporter {
         ...this.leftIn(last),
       };
     }
-    const results = masterEvents.some(({ type }) => type === 'reply' || type === 'forward');
+    const results = masterEvents.some(({ type }) => type === 'reply');
     const sends = results ? this.sentIn(masterEvents) : {};
     return { returns: this.toShortName(value), ...sends, ...this.leftIn(last) };
   }

@@ -5,7 +5,8 @@
 import { ms } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 import type { Intervention } from '../../../kernel/interventions.ts';
-import { at, crashAfter, when } from '../../../kernel/script.ts';
+import { at, when } from '../../../kernel/script.ts';
+import { crashAfter } from '../../../testing/crash-after.ts';
 import { crash, heal, partition } from '../../../network/faults.ts';
 import { MASTER, type RingOptions } from '../index.ts';
 import { exactly, type WorldOptions } from './outcome.ts';
