@@ -1,4 +1,7 @@
-/** HTTP server for the built page. It serves only the files of the build. */
+/**
+ * HTTP server for the built page. It serves only the files of the build. `sirv` either follows a
+ * rebuild or normalises the Unicode of file names, and this server must do both.
+ */
 import { readdir, readFile } from 'node:fs/promises';
 import type { RequestListener, ServerResponse } from 'node:http';
 import { extname, join, sep } from 'node:path';

@@ -1,6 +1,7 @@
 /**
  * Wildcard expansion, because cmd and PowerShell pass `*.json` on unexpanded. Folder names may have
- * wildcards too, since some course platforms save a folder for each student.
+ * wildcards too, since some course platforms save a folder for each student. `fs.glob` does not
+ * ignore case on Linux, and reads the brackets in a name such as `Ada [late]` as a pattern.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, parse, sep } from 'node:path';

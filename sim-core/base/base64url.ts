@@ -1,6 +1,9 @@
 /**
  * Base64url without padding (RFC 4648 section 5), which passes through URLs, mail and chat
  * unchanged. The encoding is canonical, so a link has exactly one spelling.
+ *
+ * `@exodus/bytes` gives the same results. With its UTF-8 encoder, it adds almost 3 kB to the page's
+ * first load, which then exceeds its limit.
  */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 

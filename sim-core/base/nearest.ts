@@ -1,4 +1,7 @@
-/** Spelling suggestions for unknown names. */
+/**
+ * Spelling suggestions for unknown names. `fastest-levenshtein` would save a dozen lines, but it
+ * allocates a table of 256 kB wherever the engine loads.
+ */
 
 /** Longer input is clipped, which bounds the cost of computing edit distances. */
 const MAX_LENGTH = 80;

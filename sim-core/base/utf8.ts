@@ -1,6 +1,10 @@
 /**
- * UTF-8 encoding and decoding, implemented here because `TextEncoder` is not part of ECMAScript. A
- * lone surrogate is encoded as U+FFFD, as is standard. Decoding accepts any bytes and never throws.
+ * UTF-8 in links and traces; `file-text.ts` decodes users' files. A lone surrogate is encoded as
+ * U+FFFD, as is standard. Decoding accepts any bytes and never throws.
+ *
+ * `@exodus/bytes` does not fit in the page's first load (see `base64url.ts`). It has no length
+ * without encoding, which takes 30% longer in the kernel. It decodes a cut-off sequence as one
+ * U+FFFD, where a link has always had one for each byte.
  */
 export function encodeUtf8(text: string): Uint8Array {
   const bytes: number[] = [];
