@@ -329,3 +329,12 @@ test('“open” follows an imported file, also one that is missing', async ({ o
     await vi.waitFor(() => expect(watcher.saved.source).toContain(text), 20_000);
   }
 });
+
+test.each([
+  ['Windows-1252', Buffer.from(`export const a = 'é';`, 'latin1')],
+  ['UTF-16', Buffer.from('\ufeffexport const a = 3;', 'utf16le')],
+  ['UTF-16 without a mark', Buffer.from('export const a = 3;', 'utf16le')],
+])('an imported file in %s is refused with its encoding as the cause', (_, bytes) => {
+  const path = createProject(write(`import { a } from './a.ts';`, 'a'), { 'a.ts': bytes });
+  expect(readSource(path).error).toMatch(/a\.ts cannot be imported.*encoding.*Save it as UTF-8/);
+});

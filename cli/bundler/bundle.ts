@@ -3,6 +3,7 @@
  * files. The used parts of the user's own keep their lines, and are compiled like the main file.
  */
 import type { Message, Metafile } from 'esbuild';
+import { decodeFileText, EMPTY_FILE_ERROR } from '../../sim-core/base/file-text.ts';
 import { FAILED, importsXState, stripNpm } from '../../sim-core/base/machine-file.ts';
 import { err, ok, ProblemError, withLine } from '../../sim-core/base/result.ts';
 import type { Problem, Result } from '../../sim-core/base/result.ts';
@@ -64,7 +65,12 @@ function collect(main: string, file: string): Bundle {
   const missing: Message[] = [];
   const options = { format: 'esm', loader: { ...ASSETS, '.js': 'jsx' } } as const;
   const built = build(main, folder, options, missing);
-  if ('error' in built) return fail(built.error);
+  if ('error' in built) {
+    const path = built.error.location?.file ?? STDIN;
+    // esbuild reports a wrong encoding as a syntax error.
+    if (!isMain(path) && isCode(path)) readImported(folder, path);
+    return fail(built.error);
+  }
   const names = new Set<string>();
   const listMissing = (path: string) =>
     missing.filter((one) => one.location?.file === path && !isForJsx(path, findUnresolved(one)));
@@ -146,8 +152,15 @@ function isCode(name: string): boolean {
 
 function readImported(folder: string, name: string): string {
   if (!isCode(name)) throw new ProblemError(describeNotCode(name));
-  const text = getFiles().readFileSync(getPaths().resolve(folder, name), 'utf8');
-  return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  const bytes = getFiles().readFileSync(getPaths().resolve(folder, name));
+  const refuse = (reason: string) => new ProblemError(`${name} cannot be imported. ${reason}`);
+  const text = decodeFileText(bytes);
+  // Only the byte order mark of UTF-16 starts a valid text with such a byte.
+  if (text.ok && bytes[0]! >= 0xfe) {
+    throw refuse('Its encoding is UTF-16, which the bundler cannot read. Save it as UTF-8.');
+  }
+  if (!text.ok && text.error !== EMPTY_FILE_ERROR) throw refuse(text.error);
+  return text.ok ? text.value.replace(/\r\n?/g, '\n') : '';
 }
 
 function describeMessage(message: Message, isMain: (path: string) => boolean): Problem {
