@@ -1,4 +1,5 @@
 /** Leads to grading if the opened files are a class's download, and the user may mean to grade. */
+import { decodeLoosely } from '../../../sim-core/base/file-text.ts';
 import {
   askClassWorker,
   classDownload,
@@ -45,7 +46,7 @@ export async function openDownload(files: readonly File[], isOwnFormat: boolean)
 async function isStudentsWork([file]: readonly File[], query: string): Promise<boolean> {
   if (!file || file.name.includes('/')) return true;
   const hasTable = classDownload.getState().chosen[toGradingLink(query)] !== undefined;
-  return hasTable && !(await file.text()).includes('"solutions"');
+  return hasTable && !(await peekText(file)).includes('"solutions"');
 }
 
 /** True on the grading screen, and on a course if the code answers one of its assignments. */
@@ -53,7 +54,12 @@ export async function isGradingCode(file: File): Promise<boolean> {
   const fields = new URLSearchParams(findTeachingQuery() ?? '');
   const id = fields.get('course');
   if (fields.has('grade') || id === null) return fields.has('grade');
-  return (await fetchMatcher()).isAnswerToCourse(await file.text(), id);
+  return (await fetchMatcher()).isAnswerToCourse(await peekText(file), id);
+}
+
+/** Only for choosing a file's reader, which then reports a wrong encoding. */
+export async function peekText(file: Blob): Promise<string> {
+  return decodeLoosely(new Uint8Array(await file.arrayBuffer()));
 }
 
 const fetchMatcher = load(() => import('../../session/courses/match-code.ts'));

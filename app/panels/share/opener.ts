@@ -20,7 +20,7 @@ import { showRecording } from '../../session/show-recording.ts';
 import { followFile } from '../../session/visit.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
 import { listDroppedFiles } from './dropped-files.ts';
-import { isGradingCode, openDownload, prepareDownload } from './open-download.ts';
+import { isGradingCode, openDownload, peekText, prepareDownload } from './open-download.ts';
 
 /** Starts the workers that the files will need. */
 export function prepareWorkers(): void {
@@ -69,7 +69,7 @@ const SEVERAL_SOURCES = {
 
 /** JSON and EDN start with a brace, and need not wait for the code of sketches. */
 async function tryAsSketch(file: File, options: ImportOptions): Promise<boolean> {
-  if (/^[\s[]*\{/.test(await file.slice(0, END_BYTES).text())) return false;
+  if (/^[\s[]*\{/.test(await peekText(file.slice(0, END_BYTES)))) return false;
   return (await fetchSketchOpener()).openSketch(file, options);
 }
 
@@ -90,7 +90,7 @@ type Handler = (file: File) => Promise<Result<unknown>>;
 /** Chooses a handler by the format name in the file. Returns null for all other files. */
 async function chooseHandler(file: File): Promise<Handler | null> {
   const isLarge = file.size > MAX_READ_BYTES;
-  const text = await (isLarge ? sliceEnds(file) : file).text();
+  const text = await peekText(isLarge ? sliceEnds(file) : file);
   const format = /"format"\s*:\s*"\s*lightcone-(\w+)\s*"/i.exec(text)?.[1]?.toLowerCase();
   if (format === 'pack' || format === 'answers' || format === 'run') {
     // A character takes at most three bytes.
