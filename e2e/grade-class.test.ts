@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { toConfidenceFields } from '../sim-core/teaching/answer.ts';
-import { writeAnswers } from '../sim-core/teaching/submission.ts';
+import { writeAnswers, writeAnswersLink } from '../sim-core/teaching/submission.ts';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
 import { readCli } from './node.ts';
@@ -146,6 +146,29 @@ test('an unclear layout asks for the level of the students', async ({ page }) =>
   await expect(page.getByRole('rowheader')).toHaveText(['ada!', 'bob!', 'cy']);
   await page.getByRole('button', { name: 'kim, lee' }).click();
   await expect(page.getByRole('rowheader')).toHaveText(['kim', 'lee']);
+});
+
+test('a ZIP may have a workbook, a page, a mail and a file in another encoding', async ({
+  page,
+}) => {
+  const toLink = (text: string) =>
+    `https://example.org/${writeAnswersLink({ answers: [{ question: 'bank/why', text }] })}`;
+  const toRow = (...cells: string[]) =>
+    `<row>${cells.map((cell) => `<c t="str"><v>${cell}</v></c>`).join('')}</row>`;
+  const archive = zipSync({
+    'a.xlsx': zipSync({
+      'xl/workbook.xml': strToU8('<sheet r:id="a"/>'),
+      'xl/_rels/workbook.xml.rels': strToU8('<Relationship Id="a" Target="worksheets/1.xml"/>'),
+      'xl/worksheets/1.xml': strToU8(toRow('Name', 'Link') + toRow('Ada', toLink('1'))),
+    }),
+    'b.html': strToU8(`<table><tr><th>Name<th>Link<tr><td>Bob<td>${toLink('2')}</table>`),
+    'c.eml': strToU8(`From: =?iso-8859-1?q?Zo=EB?= <z@example.org>\n\n${toLink('3')}`),
+    'd.txt': strToU8(`René: ${toLink('4')}`, true),
+  });
+  await open(page, '#/teach?grade');
+  await choose(page, 'Class files', archive, 'class.zip');
+  await expect(page.getByRole('rowheader')).toHaveText([/^Ada/, /^Bob/, /^Zoë/, /d\.txt/]);
+  await expect(page.getByText(/Save it as UTF-8/).first()).toBeVisible();
 });
 
 freshTest('a stop keeps the finished rows, and the rest can follow', async ({ page }) => {

@@ -22,6 +22,10 @@ const BUNDLED_PACKAGES = [
   'fflate',
   'jsonc-parser',
   '@exodus/bytes',
+  '@zip.js/zip.js',
+  'htmlparser2',
+  'js-yaml',
+  'postal-mime',
   'get-east-asian-width',
   'js-tokens',
 ];

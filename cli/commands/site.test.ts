@@ -155,6 +155,8 @@ test.each([
   ['courses/step.json', withCode(LESSON), 'has code with a marked solution'],
   ['week.html', `<a href="#/assignments?code=${packCode(LESSON)}">`, 'contains a link'],
   ['unmarked.ts', UNMARKED, 'is an assignment whose code passes'],
+  ['wide.ts', Buffer.from(`void "•";\n${UNMARKED}`, 'utf16le'), 'is an assignment whose code'],
+  ['latin.ts', Buffer.from(`// Où\n${UNMARKED}`, 'latin1'), 'is an assignment whose code passes'],
   ['notes.md', readFileSync('docs/guide/semester.md'), 'has the model answers'],
 ])('it refuses a folder with the solution in %s', async (path, content, message) => {
   await run();

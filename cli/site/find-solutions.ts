@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { checkStarter } from '../../grading/check-starter.ts';
 import { isZip, listZip, unzipEntry } from '../../grading/downloads/zip.ts';
-import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
+import { decodeLoosely } from '../../sim-core/base/file-text.ts';
 import { printable, quoted } from '../../sim-core/base/quoted.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import { MAX_PACK_SIZE, PACK_FORMAT } from '../../sim-core/teaching/pack.ts';
@@ -74,6 +74,9 @@ const REPORTS = [
   /"commonest"\s*:\s*\[|"marks"\s*:\s*\[[^[\]]*\],\s*"said"\s*:/,
 ];
 
+/** A student can read UTF-16 that lacks its mark, so code is also searched with each mark added. */
+const BYTE_ORDER_MARKS = [[], [0xff, 0xfe], [0xfe, 0xff]];
+
 /** Returns the rest of a sentence about the file, or null. */
 async function searchFile(path: string, bytes: Buffer, depth: number): Promise<string | null> {
   if (depth > MAX_DEPTH) return null;
@@ -93,8 +96,9 @@ async function searchFile(path: string, bytes: Buffer, depth: number): Promise<s
   if (/solution/i.test(ascii) && listSolutionMarkers(ascii).length > 0) {
     return 'has code with a marked solution';
   }
-  if (ascii.includes('.assignment(')) {
-    const found = await searchAssignments(new TextDecoder(detectBomEncoding(bytes)).decode(bytes));
+  for (const mark of ascii.includes('.assignment(') ? BYTE_ORDER_MARKS : []) {
+    const text = decodeLoosely(Buffer.concat([Buffer.from(mark), bytes]));
+    const found = text.includes('.assignment(') ? await searchAssignments(text) : null;
     if (found !== null) return found;
   }
   for await (const [name, content] of listContents(bytes, ascii)) {

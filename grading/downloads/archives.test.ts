@@ -48,6 +48,7 @@ describe('an archive', () => {
     const end = plain.subarray(-22);
     const records = Buffer.alloc(76);
     records.writeUInt32LE(0x06064b50, 0);
+    for (const field of [24, 32]) end.copy(records, field, 10, 12);
     end.copy(records, 40, 12, 16);
     end.copy(records, 48, 16, 20);
     records.writeUInt32LE(0x07064b50, 56);
@@ -84,6 +85,17 @@ describe('an archive', () => {
       'a.zip': zip({ 'ada.json': ADA, 'Bob_2_assignsubmission_file/b.zip': create() }, 0),
     });
     expect([called, errors[0]]).toEqual([['Ada', 'Bob'], expect.stringMatching(error)]);
+  });
+
+  test('is refused if it has more entries than it states', async () => {
+    const archive = Buffer.from(zip({ 'a.json': ADA, 'b.json': BOB }));
+    for (const field of [14, 12]) archive.writeUInt16LE(1, archive.length - field);
+    expect((await read({ 'a.zip': archive })).errors).toEqual([expect.stringMatching(/damaged/)]);
+  });
+
+  test('may have a name that leaves its folder', async () => {
+    const files = { 'a.zip': zip({ '../a.json': ADA, '/b.json': BOB }) };
+    expect(await read(files)).toEqual({ called: ['Ada', 'Bob'], errors: [] });
   });
 
   test('is refused when its false sizes have used up the limit', async () => {

@@ -1,4 +1,8 @@
-/** CSV input: detects the separator, and splits a text into rows. */
+/**
+ * CSV input: detects the separator, and splits a text into rows with `csv-parse`. That library
+ * detects no separator from headings, and after an unclosed quote it drops all further rows, even
+ * with `relax_quotes` and `skip_records_with_error`.
+ */
 import { parseRecords } from '../../sim-core/formats/imports/csv/records.ts';
 import { readDirective, SEPARATORS } from '../../sim-core/formats/imports/csv/separators.ts';
 import { classifyHeading } from './columns.ts';

@@ -33,6 +33,19 @@ export function classifyFile(path: string): FileKind {
   return KINDS.find(([, pattern]) => pattern.test(getName(path)))?.[0] ?? 'text';
 }
 
+/** Blackboard translates this word. */
+const ATTEMPT = '(?:attempt|poging|versuch|tentative|intento|tentativa)';
+
+export const BLACKBOARD_PREFIX = new RegExp(
+  String.raw`^(?<head>.*_.+?)_${ATTEMPT}_(?<date>\d{4}(?:-\d\d){2,5})_?`,
+  'i',
+);
+
+/** True for the text file that Blackboard adds to every attempt. */
+export function isReceipt(path: string): boolean {
+  return getName(path).replace(BLACKBOARD_PREFIX, '') === '.txt';
+}
+
 /** True for a folder that has a fixed purpose in a repository. */
 export function isProjectFolder(name: string): boolean {
   return /^(?:src|source|lib|protocols?)$/i.test(name) || isCompiled(name) || isAside(name);

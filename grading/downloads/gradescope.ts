@@ -1,5 +1,6 @@
 /**
- * Gradescope's `submission_metadata.yml`, which Ruby writes:
+ * Gradescope's `submission_metadata.yml`. `js-yaml` parses it, because the package `yaml` takes
+ * almost a second for each megabyte. Ruby writes it like this:
  *
  *     submission_1234:
  *       :submitters:
@@ -11,8 +12,9 @@
  *       - :id: 1200
  *         :created_at: 2027-02-28 09:00:00.000000000 Z
  */
-import { strFromU8 } from 'fflate';
-import { decodeBase64url } from '../../sim-core/base/base64url.ts';
+import { binaryTag, defineScalarTag, FAILSAFE_SCHEMA, load, nullCoreTag } from 'js-yaml';
+import { decodeFileText } from '../../sim-core/base/file-text.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { findOwner } from './columns.ts';
 import type { Owner } from './owner.ts';
 import { readTime } from './times.ts';
@@ -27,59 +29,67 @@ interface Listed {
 }
 
 /** Returns the submissions, including earlier ones, by their numbers. */
-export function readGradescope(text: string): ReadonlyMap<string, Listed> {
+export function readGradescope(text: string): Result<ReadonlyMap<string, Listed>> {
+  const document = parseYaml(text.replaceAll(RESULTS, '$1:results:\n'));
+  if (!document.ok) return document;
   const listed = new Map<string, Listed>();
-  for (const block of text.split(/^(?=[^\s#-])/m)) {
-    const number = /^["']?(?:submission_)?(\d+)/.exec(block)?.[1];
-    const fields = readFields(block.slice(block.indexOf('\n') + 1));
-    const owners = readList(fields.get('submitters'))
-      .map((one) => findOwner([...one].map(([key, value]) => [key, readScalar(value)])))
+  for (const [key, block] of toFields(document.value)) {
+    const number = /^(?:submission_)?(\d+)/.exec(key)?.[1];
+    const fields = toFields(block);
+    const owners = toList(fields.get('submitters'))
+      .map((one) => findOwner([...one].map(([heading, value]) => [heading, toText(value)])))
       .filter((owner) => Object.keys(owner).length > 0);
     if (number === undefined || owners.length === 0) continue;
     const toListed = (one: Fields) => ({
       owners,
       isEarlier: one !== fields,
-      time: readTime(readScalar(one.get('created_at'))),
+      time: readTime(toText(one.get('created_at'))),
     });
-    for (const earlier of readList(fields.get('history'))) {
-      const id = readScalar(earlier.get('id'));
+    for (const earlier of toList(fields.get('history'))) {
+      const id = toText(earlier.get('id'));
       if (!listed.has(id)) listed.set(id, toListed(earlier));
     }
     listed.set(number, toListed(fields));
   }
-  return listed;
+  return ok(listed);
 }
 
-/** The text of each value, including its further lines. */
-type Fields = ReadonlyMap<string, string>;
+/** The autograder's output is nearly all of the file, and is not worth parsing. */
+const RESULTS = /^( +):results:.*\n(?:\1 .*\n|\n)*/gm;
 
-function readFields(text: string): Fields {
-  const indent = /^ *(?=\S)/m.exec(text)?.[0] ?? '';
-  const [, ...parts] = text.split(new RegExp(`^${indent}["']?:?(\\w+)["']?:`, 'm'));
-  return new Map(parts.flatMap((key, at) => (at % 2 === 0 ? [[key, parts[at + 1]!]] : [])));
-}
+/** Ruby writes `!binary` for a text whose encoding it does not know. */
+const BINARY_TEXT = defineScalarTag('!binary', {
+  identify: () => false,
+  resolve(source, ...rest) {
+    const bytes = binaryTag.resolve(source, ...rest);
+    const text = typeof bytes === 'symbol' ? null : decodeFileText(bytes);
+    return text?.ok ? text.value : '';
+  },
+});
 
-function readList(text = ''): readonly Fields[] {
-  const indent = /^ *(?=- )/m.exec(text)?.[0] ?? '';
-  const [, ...items] = text.split(new RegExp(`^${indent}- `, 'm'));
-  return items.map((item) => readFields(`${indent}  ${item}`));
-}
+/** Numbers stay texts, so that an ID keeps its leading zeros. */
+const SCHEMA = FAILSAFE_SCHEMA.withTags(nullCoreTag, BINARY_TEXT);
 
-function readScalar(text = ''): string {
-  const value = text
-    .replaceAll(/\s+/g, ' ')
-    .trim()
-    .replace(/^&\w+ /, '');
-  const binary = /^!+binary \S+ (.*)/.exec(value)?.[1];
-  if (binary !== undefined) {
-    const digits = binary.replaceAll(/[ =]/g, '').replaceAll('+', '-').replaceAll('/', '_');
-    return strFromU8(decodeBase64url(digits) ?? new Uint8Array());
+function parseYaml(text: string): Result<unknown> {
+  try {
+    return ok(load(text, { schema: SCHEMA, json: true }));
+  } catch {
+    return err('This list is not valid YAML, so its names are not used. Export it again.');
   }
-  if (value.startsWith("'")) return value.slice(1, -1).replaceAll("''", "'");
-  if (!value.startsWith('"')) return /^(?:~|\*\w+)$/.test(value) ? '' : value;
-  return value
-    .slice(1, -1)
-    .replaceAll(/\\(x[\da-f]{2}|u[\da-f]{4}|.)/gi, (_, escape: string) =>
-      escape.length > 1 ? String.fromCharCode(Number.parseInt(escape.slice(1), 16)) : escape,
-    );
+}
+
+/** The keys lack the colon of Ruby's symbols. */
+type Fields = ReadonlyMap<string, unknown>;
+
+function toFields(value: unknown): Fields {
+  const entries = typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  return new Map(entries.map(([key, one]) => [key.replace(/^:/, ''), one]));
+}
+
+function toList(value: unknown): readonly Fields[] {
+  return Array.isArray(value) ? value.map(toFields) : [];
+}
+
+function toText(value: unknown): string {
+  return typeof value === 'string' ? value : '';
 }

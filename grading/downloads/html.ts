@@ -1,5 +1,5 @@
 /** HTML input: tables of students become rows, and all other content becomes lines of text. */
-import { decodeHTML, decodeHTMLAttribute } from 'entities/decode';
+import { Parser } from 'htmlparser2';
 import type { Entry } from './entry.ts';
 import { countLines, hasAddress, hasSubmissionLink } from './links.ts';
 import { findHeader, readTable, type Row } from './table.ts';
@@ -25,7 +25,7 @@ export function readHtml(html: string): readonly Entry[] {
     } else
       for (const fragment of table.flatMap(({ cells }) => cells.flat())) target().push(fragment);
   };
-  for (const { tag, line, text, span } of withoutRepeatedRedirect([...tokenise(html)])) {
+  for (const { tag, line, text, span } of withoutRepeatedRedirect(tokenise(html))) {
     const table = open.at(-1);
     if (tag === 'table') open.push([]);
     else if (tag === '/table') closeTable(open.pop());
@@ -48,7 +48,9 @@ export function readHtml(html: string): readonly Entry[] {
 /** Returns the text of a page, without the targets of its links. */
 export function toPlainText(html: string): string {
   const bare = html.replaceAll(/<\/?a(?:\s[^<>]*)?>/gi, '');
-  return [...tokenise(bare)].map(({ text }) => text).join('');
+  return tokenise(bare)
+    .map(({ text }) => text)
+    .join('');
 }
 
 interface Fragment {
@@ -64,31 +66,46 @@ interface Token extends Fragment {
   readonly span: number;
 }
 
-const HIDDEN = String.raw`<!--[^]*?-->|<(script|style)\b[^]*?</\1>|<![^<>]*>`;
-const TAG = String.raw`<(/?[a-z][a-z\d]*(?::[a-z]+)?)((?:\s[^<>]*)?)/?>`;
-const TOKEN = new RegExp(`${HIDDEN}|${TAG}|[^<]+|<`, 'gi');
-const BLOCK = /^\/?(?:br|p|div|li|tr|table|h\d|pre|blockquote|title|dt|section|article)$/;
+const BLOCK = /^(?:br|p|div|li|tr|table|h\d|pre|blockquote|title|dt|section|article)$/;
 
-function* tokenise(html: string): Generator<Token> {
+/** Mail and chat put addresses in angle brackets, which HTML would take for tags. */
+const BRACKETED_ADDRESS = /<(?=[\w.+-]+(?:@|:\/\/)|mailto:)/g;
+
+function tokenise(page: string): readonly Token[] {
+  const html = page.replaceAll(BRACKETED_ADDRESS, '&lt;');
   const lineAt = countLines(html);
+  const tokens: Token[] = [];
   let href: string | null = null;
-  for (const { 0: whole, 2: name, 3: attributes = '', index } of html.matchAll(TOKEN)) {
-    const tag = name?.toLowerCase() ?? '';
-    const span = Math.min(100, Number(readAttribute(attributes, 'colspan')) || 1);
-    let text = BLOCK.test(tag) ? '\n' : /^t[dh]$/.test(tag) ? ' ' : '';
-    if (tag === '' && !/^<./.test(whole)) {
-      text = decodeHTML(href === null ? whole : whole.replaceAll('\n', ' '));
-    } else if (tag === 'meta') text = ` ${readAttribute(attributes, 'content', /^\d+; *url=/i)} `;
-    else if (tag === 'input') text = ` ${readAttribute(attributes, 'value', /#\//)} `;
-    // The target follows the link's text, so that both are on one line.
-    else if (href !== null && (tag === '/a' || tag === 'a' || /^\/?t[dhr]$/.test(tag))) {
-      yield { tag: '', line: lineAt(index) + 1, text: ` ${href} `, span };
-      href = null;
-    }
-    if (tag === 'a') href = readAttribute(attributes, 'href', /:\/\/|#\/|answers/);
-    yield { tag, line: lineAt(index) + 1, text, span };
-  }
-  if (href !== null) yield { tag: '', line: lineAt(html.length) + 1, text: ` ${href}`, span: 1 };
+  let isHidden = false;
+  const add = (tag: string, text: string, span = 1): void => {
+    tokens.push({ tag, line: lineAt(parser.startIndex) + 1, text, span });
+  };
+  // The target follows the link's text, so that both are on one line.
+  const endLink = (): void => {
+    if (href !== null) add('', ` ${href} `);
+    href = null;
+  };
+  const parser = new Parser({
+    onopentag(tag, { colspan, content, value, href: target }) {
+      isHidden = tag === 'script' || tag === 'style';
+      if (/^(?:a|t[dhr])$/.test(tag)) endLink();
+      if (tag === 'a') href = keepIf(target, /:\/\/|#\/|answers/);
+      if (tag === 'meta') add(tag, ` ${keepIf(content, /^\d+; *url=/i)} `);
+      else if (tag === 'input') add(tag, ` ${keepIf(value, /#\//)} `);
+      else if (/^t[dh]$/.test(tag)) add(tag, ' ', Math.min(100, Number(colspan) || 1));
+      else if (BLOCK.test(tag)) add(tag, '\n');
+    },
+    onclosetag(tag) {
+      isHidden = false;
+      if (tag === 'a') endLink();
+      else if (tag !== 'br' && BLOCK.test(tag)) add(`/${tag}`, '\n');
+    },
+    ontext(text) {
+      if (!isHidden) add('', href === null ? text : text.replaceAll('\n', ' '));
+    },
+  });
+  parser.end(html);
+  return tokens;
 }
 
 /** Canvas's page for a submitted URL both redirects to it and links to it. */
@@ -100,10 +117,8 @@ function withoutRepeatedRedirect(tokens: readonly Token[]): readonly Token[] {
 }
 
 /** Returns '' if the attribute is missing or does not match. */
-function readAttribute(attributes: string, name: string, wanted = /^/): string {
-  const pattern = new RegExp(String.raw`\s${name}\s*=\s*(?:"([^"]*)"|'([^']*)'|(\S+))`, 'i');
-  const [, double, single, bare] = (attributes !== '' && pattern.exec(attributes)) || [];
-  const value = decodeHTMLAttribute(double ?? single ?? bare ?? '').replaceAll('\n', '');
+function keepIf(attribute: string | undefined, wanted: RegExp): string {
+  const value = attribute?.replaceAll('\n', '') ?? '';
   return wanted.test(value) ? value : '';
 }
 

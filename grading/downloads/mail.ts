@@ -1,37 +1,38 @@
-/** E-mail input: decodes senders' names and quoted-printable text. Line numbers do not change. */
+/** E-mail input. `postal-mime` decodes the parts of a mail, in the charsets that they declare. */
 import { strFromU8, strToU8 } from 'fflate';
+import PostalMime, { decodeWords, type Attachment } from 'postal-mime';
+import { decodeFileText, ENCODING_ERROR } from '../../sim-core/base/file-text.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { ENCODED_PART } from './text.ts';
 
-export function decodeMail(text: string): string {
-  const decoded = text.replaceAll(/^From:.*(?:\n[ \t]+(?:=\?|<\S+@).*)*/gm, (header) => {
-    const lines = header.split('\n');
-    const unfolded = lines.join('').replaceAll(/\?=\s+=\?/g, '?==?');
-    return unfolded.replaceAll(ENCODED_WORD, decodeWord) + '\n'.repeat(lines.length - 1);
-  });
-  return decodeQuotedPrintable(decoded);
+/** True for a saved mail or mailbox that starts with a header. */
+export function isMail(path: string, bytes: Uint8Array): boolean {
+  const start = String.fromCharCode(...bytes.subarray(0, 100));
+  return /\.(?:eml|mbox)$/i.test(path) && /^(?:From |[\w-]+:(?!\/))/.test(start);
 }
 
-/** RFC 2047. */
-const ENCODED_WORD = /=\?([\w-]+)\?([BQ])\?([^?\s]*)\?=/gi;
-
-function decodeWord(word: string, charset: string, encoding: string, data: string): string {
-  try {
-    const binary = /b/i.test(encoding) ? atob(data) : unquote(data.replaceAll('_', ' '));
-    return new TextDecoder(charset).decode(strToU8(binary, true)).replaceAll('\n', ' ');
-  } catch {
-    // The character set is unknown, or the data is damaged.
-    return word;
+/** Returns the sender, subject and content of each mail, as text. */
+export async function readMails(bytes: Uint8Array): Promise<Result<string>> {
+  const lines: string[] = [];
+  // A mailbox is split as bytes, because each mail has its own charsets.
+  for (const raw of strFromU8(bytes, true).split(/^From \S+ +\w{3} \w{3} .*\r?\n/m)) {
+    const mail = await PostalMime.parse(strToU8(raw, true)).catch(() => null);
+    if (mail === null) return err('This e-mail is damaged. Save it as text.');
+    const from = mail.headers.find(({ key }) => key === 'from');
+    if (from) lines.push(`From: ${from.value}`);
+    if (mail.subject) lines.push(`Subject: ${mail.subject}`);
+    lines.push('', mail.text ?? '', mail.html ?? '', ...mail.attachments.map(readAttachment));
   }
+  const text = unfoldSenders(lines.join('\n').replaceAll(/\r\n?/g, '\n'));
+  return text.includes('\ufffd') ? err(ENCODING_ERROR) : ok(text);
 }
 
-/** Returns a character for each byte. */
-function unquote(text: string): string {
-  return text.replaceAll(/=([\da-f]{2})/gi, (_, hex: string) => {
-    return String.fromCharCode(Number.parseInt(hex, 16));
-  });
-}
-
-/** Joins soft line breaks (RFC 2045). Empty lines are added so that line numbers stay right. */
-function decodeQuotedPrintable(text: string): string {
+/**
+ * Repairs pieces of mail that were pasted into a text. `postal-mime` finds no parts in such a
+ * text, so this only joins the lines that quoted-printable has broken. Line numbers do not change.
+ */
+export function unfoldMail(pasted: string): string {
+  const text = unfoldSenders(pasted);
   const isEncoded = /^Content-Transfer-Encoding: *quoted-printable/im.test(text);
   if (!isEncoded && !(text.includes('=\n') && /=(?:=\n)?3(?:=\n)?D/.test(text))) return text;
   return text
@@ -39,7 +40,18 @@ function decodeQuotedPrintable(text: string): string {
       const pieces = lines.split('=\n');
       return pieces.join('') + '\n'.repeat(pieces.length - 1);
     })
-    .replaceAll(/(?:=[2-9A-F][\dA-F])+/g, (bytes) => {
-      return strFromU8(strToU8(unquote(bytes), true));
-    });
+    .replaceAll('=3D', '=');
+}
+
+function unfoldSenders(text: string): string {
+  return text.replaceAll(/^From:.*(?:\n[ \t]+(?:=\?|<\S+@).*)*/gm, (header) => {
+    const lines = header.split('\n');
+    return decodeWords(lines.join('')).replaceAll('\n', ' ') + '\n'.repeat(lines.length - 1);
+  });
+}
+
+function readAttachment({ mimeType, content }: Attachment): string {
+  if (typeof content === 'string') return content;
+  const text = mimeType === 'text/plain' ? decodeFileText(new Uint8Array(content)) : null;
+  return text?.ok ? text.value : ENCODED_PART;
 }

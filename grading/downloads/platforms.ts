@@ -3,6 +3,7 @@
  * source code of Moodle, Canvas and `gh classroom`, and public scripts that read the downloads of
  * Blackboard, Brightspace and Gradescope.
  */
+import { BLACKBOARD_PREFIX, isReceipt } from './file-kinds.ts';
 import { GRADESCOPE_LIST, readGradescope } from './gradescope.ts';
 import { findLookalikes, type NamedFile, type Work } from './lookalikes.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
@@ -30,9 +31,6 @@ export interface Attempt {
 
 type Groups = Readonly<Record<string, string | undefined>>;
 
-/** Blackboard translates this word. */
-const ATTEMPT = '(?:attempt|poging|versuch|tentative|intento|tentativa)';
-
 /** Each pattern matches the start of a name. The rest is the student's own name for the file. */
 const PLATFORMS = {
   // Ada Lovelace_1234_assignsubmission_file/ (mod/assign/classes/downloader.php in Moodle)
@@ -41,10 +39,7 @@ const PLATFORMS = {
   brightspace:
     /^(?<id>\d+)-\d+ - (?:\S*\d\S* - )?(?<name>.+?) ?- (?<date>(?:(?!- ).)*\d{4}.*?)(?: - |$)/,
   // Week 1_alovelace_attempt_2027-03-01-10-15-00_answers.json
-  blackboard: new RegExp(
-    String.raw`^(?<head>.*_.+?)_${ATTEMPT}_(?<date>\d{4}(?:-\d\d){2,5})_?`,
-    'i',
-  ),
+  blackboard: BLACKBOARD_PREFIX,
   // submission_1234/
   gradescope: /^submission_(?<number>\d+)(?:\.\w+)?$/,
   // lovelaceada_LATE_1234_5678_answers.json, lovelaceada_1234_link.html (lib/content_zipper.rb)
@@ -64,11 +59,6 @@ interface Match extends Omit<NamedFile, 'work'> {
 
 export function isPlatformName(name: string): boolean {
   return matchPath(name, () => false, new Set()) !== null;
-}
-
-/** True for the text file that Blackboard adds to every attempt. */
-export function isReceipt(path: string): boolean {
-  return getName(path).replace(PLATFORMS.blackboard, '') === '.txt';
 }
 
 /**
@@ -100,7 +90,8 @@ export function findAttempts(
       upload: Number(upload) || undefined,
     };
     if (platform === 'gradescope') {
-      const listed = lists.get(scope)?.get(number!);
+      const list = lists.get(scope);
+      const listed = list?.ok ? list.value.get(number!) : undefined;
       const unlisted = { owners: [{ alias: `submission_${number}`, id: number! }] };
       attempts.set(path, { ...attempt, ...(listed ?? unlisted) });
     } else {

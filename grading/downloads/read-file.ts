@@ -1,6 +1,5 @@
 /** File input: decodes a file, detects its kind, and returns its entries. */
-import { strFromU8, strToU8 } from 'fflate';
-import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
+import { decodeFileText, EMPTY_FILE_ERROR, ENCODING_ERROR } from '../../sim-core/base/file-text.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
@@ -13,13 +12,13 @@ import { classifyFile } from './file-kinds.ts';
 import { isHtml, readHtml, toPlainText } from './html.ts';
 import { readJsonExport } from './json-export.ts';
 import { findLinks, type SubmissionResult } from './links.ts';
-import { decodeMail } from './mail.ts';
+import { unfoldMail } from './mail.ts';
 import { readLines, splitLines } from './text.ts';
 
 /** In bytes. A table may have the links of a whole class. */
 export const MAX_FILE_BYTES = 20_000_000;
 
-/** More zero bytes than this at the start of a file mean UTF-16 or binary data. */
+/** More zero bytes than this at the start of a file are not padding. */
 const FEW_ZEROS = 8;
 
 export const TOO_LARGE =
@@ -29,16 +28,24 @@ export const TOO_LARGE =
 export const NOT_TEXT =
   'This is not a text file. Ask for the file or the link that Lightcone saved.';
 
-/** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
+/** True for a PDF, and for data with a run of zero bytes, which text has in no encoding. */
+export function isBinary(bytes: Uint8Array): boolean {
+  const start = String.fromCharCode(...bytes.subarray(0, 1000));
+  return start.startsWith('%PDF') || (hasManyZeros(start) && start.includes('\0\0\0\0'));
+}
+
+/** Every line of the result ends with `\n`. An empty file is no error here. */
 export function decodeFile(bytes: Uint8Array): Result<string> {
-  const start = strFromU8(bytes.subarray(0, 4), true);
-  const text = decodeText(bytes).replace(/^\ufeff/, '');
-  if (start === '%PDF' || text.slice(0, 1000).split('\0').length > FEW_ZEROS) {
-    return err(NOT_TEXT);
-  }
+  const text = decodeFileText(bytes);
+  if (!text.ok) return text.error === EMPTY_FILE_ERROR ? ok('') : text;
+  if (hasManyZeros(text.value)) return err(ENCODING_ERROR);
   // Fixed-width exports pad with NUL, and text copied from a chat may be in a Markdown fence.
-  const cleaned = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
+  const cleaned = text.value.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
   return ok(cleaned.replaceAll(/^```\w*$/gm, ''));
+}
+
+function hasManyZeros(text: string): boolean {
+  return text.slice(0, 1000).split('\0').length > FEW_ZEROS;
 }
 
 /** True if the text is a single Lightcone file, and not an export that contains such files. */
@@ -60,7 +67,7 @@ export function readEntries(text: string, file: string): readonly Entry[] {
     owner: {},
     handIns: [submission],
   });
-  if (text.trim() === '') return [whole(err('This file is empty.'))];
+  if (text.trim() === '') return [whole(err(EMPTY_FILE_ERROR))];
   if (classifyFile(file) === 'script') return [whole(readCode(text))];
   if (isOwnFormat(text)) return [{ ...whole(readAnswers(text)), typedName: findName(text) }];
   const pasted = findPastedCode(text, file);
@@ -93,7 +100,7 @@ function readStructure(encoded: string, file: string): readonly Entry[] {
       ? []
       : [{ where: '', owner: {}, handIns: [err(error)] }, ...entries];
   }
-  const text = decodeMail(encoded);
+  const text = unfoldMail(encoded);
   const startsWithTag = /^\s*<[!?a-z]/i.test(text) && isHtml(text);
   if (startsWithTag || /\.html?$/i.test(file)) return readHtml(text);
   const table = readCsv(text, /\.[ct]sv$/i.test(file));
@@ -108,38 +115,4 @@ function findOverlooked(text: string, entries: readonly Entry[]): readonly Entry
   return findLinks(text.split('\n'))
     .filter(({ read }) => read.ok && !seen.has(toKey(read)))
     .map(({ first, read }) => ({ where: `line ${first + 1}`, owner: {}, handIns: [read] }));
-}
-
-/** Decodes line by line, so that one Windows-1252 row does not garble the UTF-8 names of others. */
-function decodeText(bytes: Uint8Array): string {
-  const encoding = detectEncoding(bytes);
-  if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes);
-  const decoder = new TextDecoder();
-  const whole = decoder.decode(bytes);
-  if (!whole.includes('\ufffd')) return whole;
-  return strFromU8(bytes, true).replaceAll(/[^\r\n]+/g, (line) => {
-    const decoded = decoder.decode(strToU8(line, true));
-    if (!decoded.includes('\ufffd') || line.includes('\xef\xbf\xbd')) return decoded;
-    return line.replaceAll(/[\x80-\x9f]/g, (byte) => WINDOWS_1252[byte.charCodeAt(0) - 0x80]!);
-  });
-}
-
-/** Bytes 0x80 to 0x9f. The TextDecoder of some Node versions decodes them as ISO 8859-1. */
-const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ';
-
-/**
- * Detects UTF-16 by its byte order mark or by counting zero bytes. The first letter is not enough,
- * because a letter outside ASCII may have no zero byte.
- */
-function detectEncoding(bytes: Uint8Array): string {
-  const stated = detectBomEncoding(bytes);
-  if (stated !== 'utf-8') return stated;
-  const countZeros = (parity: number) => {
-    return bytes.subarray(0, 400).filter((byte, index) => byte === 0 && index % 2 === parity)
-      .length;
-  };
-  const even = countZeros(0);
-  const odd = countZeros(1);
-  if (even + odd <= FEW_ZEROS) return 'utf-8';
-  return odd > 10 * even ? 'utf-16le' : even > 10 * odd ? 'utf-16be' : 'utf-8';
 }

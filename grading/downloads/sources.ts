@@ -1,4 +1,5 @@
 /** Reading of a download's items. An archive is read in memory, and counts as a folder. */
+import { decodeFileText } from '../../sim-core/base/file-text.ts';
 import { formatNumber } from '../../sim-core/base/format.ts';
 import { compareNames } from '../../sim-core/base/names.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
@@ -7,14 +8,14 @@ import { PACK_FORMAT } from '../../sim-core/teaching/pack.ts';
 import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
 import { ANSWERS_FORMAT } from '../../sim-core/teaching/submission.ts';
 import { NO_LINK, readCells, type Entry } from './entry.ts';
-import { classifyFile, isAside, isCompiled } from './file-kinds.ts';
+import { classifyFile, isAside, isCompiled, isReceipt } from './file-kinds.ts';
 import { GRADESCOPE_LIST, readGradescope } from './gradescope.ts';
 import { EMPTY_FOLDER, isSkipped, readRange } from './input.ts';
 import type { DownloadFile, DownloadItem } from './input.ts';
 import { hasSubmissionLink } from './links.ts';
+import { isMail, readMails } from './mail.ts';
 import { getFolder, getName, listAncestors, resolvePath } from './paths.ts';
-import { isReceipt } from './platforms.ts';
-import { decodeFile, isOwnFormat, readEntries } from './read-file.ts';
+import { decodeFile, isBinary, isOwnFormat, readEntries } from './read-file.ts';
 import { MAX_FILE_BYTES, NOT_TEXT, TOO_LARGE } from './read-file.ts';
 import { isWorkbookPart, readWorkbook, WORKBOOK } from './xlsx.ts';
 import { isZip, listZip, unzipEntry, type Budget, type ZipEntry } from './zip.ts';
@@ -66,7 +67,9 @@ function listMissing(sources: readonly Source[]): readonly Source[] {
   const present = new Set(paths);
   return sources.flatMap(({ file, text }) => {
     if (getName(file) !== GRADESCOPE_LIST || text === undefined) return [];
-    return [...readGradescope(text)].flatMap(([number, { isEarlier }]) => {
+    const listed = readGradescope(text);
+    if (!listed.ok) return fail(file, listed);
+    return [...listed.value].flatMap(([number, { isEarlier }]) => {
       const path = resolvePath(getFolder(file), `submission_${number}`);
       return isEarlier || present.has(path)
         ? []
@@ -124,8 +127,10 @@ async function readFile(file: DownloadFile, depth: number, budget: Budget): Prom
   const bytes = await readRange(file, 0, size);
   if (!bytes.ok) return [fail(path, bytes)];
   if (isZip(bytes.value)) return readArchive(file, depth, budget);
-  const text = decodeFile(bytes.value);
-  return [text.ok ? readTextFile(path, text.value) : fail(path, text, 'minor')];
+  if (isBinary(bytes.value)) return [fail(path, NOT_TEXT, 'minor')];
+  const text = isMail(path, bytes.value) ? await readMails(bytes.value) : decodeFile(bytes.value);
+  if (text.ok) return [readTextFile(path, text.value)];
+  return [fail(path, text, isIncidental(path) ? 'minor' : 'serious')];
 }
 
 /** Parsing takes a second per megabyte, which a student's log or data file is not worth. */
@@ -150,11 +155,14 @@ function readTextFile(path: string, text: string): Source {
       : text.includes(ANSWERS_FORMAT) || hasSubmissionLink(text);
   if (isReceipt(path))
     return { ...toSource(path, entries, mayHideWork ? 'serious' : 'none'), text };
-  const isIncidental = path
+  return toSource(path, entries, mayHideWork && !isIncidental(path) ? 'serious' : 'minor');
+}
+
+function isIncidental(path: string): boolean {
+  return path
     .split('/')
     .slice(1)
     .some((name) => isAside(name) || isCompiled(name));
-  return toSource(path, entries, mayHideWork && !isIncidental ? 'serious' : 'minor');
 }
 
 async function readArchive(file: DownloadFile, depth: number, outer: Budget): Promise<Source[]> {
@@ -232,7 +240,10 @@ async function readSheets(
   for (const entry of entries) {
     const bytes = await unzipEntry(file, entry, budget);
     if (!bytes.ok) return fail(file.path, bytes);
-    parts.set(entry.name, new TextDecoder().decode(bytes.value));
+    if (bytes.value.length === 0) continue;
+    const text = decodeFileText(bytes.value);
+    if (!text.ok) return fail(file.path, text);
+    parts.set(entry.name, text.value);
   }
   const read = readWorkbook(parts);
   if (!read.ok) return fail(file.path, read, 'minor');

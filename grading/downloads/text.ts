@@ -54,6 +54,9 @@ export function isChatLog(text: string): boolean {
   return messages.length > 1 || messages.some(hasSubmissionLink);
 }
 
+/** The header of a part of an e-mail that is reported, and not read. */
+export const ENCODED_PART = 'Content-Transfer-Encoding: base64';
+
 const PASTED = err('An answers file is pasted into this text. Save it as a separate file.');
 const BASE64 = /^Content-Transfer-Encoding: *base64/i;
 const ENCODED = err(

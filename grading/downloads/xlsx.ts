@@ -1,5 +1,8 @@
-/** Excel workbooks (ECMA-376): each sheet is a table. A date stays a number, for `times.ts`. */
-import { decodeXML } from 'entities/decode';
+/**
+ * Excel workbooks (ECMA-376): each sheet is a table. A date stays a number, for `times.ts`.
+ * `read-excel-file` does not give the targets of hyperlinks, so this reads the XML.
+ */
+import { Parser } from 'htmlparser2';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { hasSubmissionLink, isOpaque } from './links.ts';
@@ -22,13 +25,13 @@ export function readWorkbook(parts: ReadonlyMap<string, string>): Result<readonl
   const room = { characters: MAX_FILE_BYTES };
   const sheets: (readonly Entry[])[] = [];
   const tags = listTags(parts.get(WORKBOOK) ?? '', 'sheet');
-  for (const tag of tags) {
-    const path = resolvePath('xl', targets.get(readAttribute(tag, 'id')) ?? '');
+  for (const { id = '', name = '' } of tags) {
+    const path = resolvePath('xl', targets.get(id) ?? '');
     const xml = parts.get(path) ?? '';
     room.characters -= xml.length / 10;
     if (room.characters < 0) return err(TOO_LARGE);
     const cells = readSheet(xml, strings, readTargets(parts, path));
-    const prefix = tags.length > 1 ? `sheet “${tidyName(readAttribute(tag, 'name'))}”, ` : '';
+    const prefix = tags.length > 1 ? `sheet “${tidyName(name)}”, ` : '';
     const rows = toRows(cells, prefix, room);
     if (!rows) return err(TOO_LARGE);
     sheets.push(readTable(rows, '\t'));
@@ -40,33 +43,49 @@ export function readWorkbook(parts: ReadonlyMap<string, string>): Result<readonl
   return ok(isEmpty ? [{ where: '', owner: {}, handIns: [NO_LINK] }] : entries);
 }
 
-interface Tag {
-  /** Without its namespace, and with `/` for an end tag. */
-  readonly name: string;
-  readonly attributes: string;
-  /** The text up to the next tag. */
-  readonly text: string;
+/** Names have no namespace. */
+type Attributes = Readonly<Record<string, string | undefined>>;
+
+interface Visitor {
+  open?(name: string, attributes: Attributes): void;
+  /** @param text the text after the last start tag */
+  close?(name: string, text: string): void;
 }
 
-function* scan(xml: string): Generator<Tag> {
-  const tags = /<(\/?)(?:\w+:)?(\w+)([\s/][^<>]*)?>([^<]*)/g;
-  for (const [, slash, name, attributes = '', text = ''] of xml.matchAll(tags)) {
-    yield { name: `${slash}${name}`, attributes, text: attributes.endsWith('/') ? '' : text };
-  }
+function scan(xml: string, visitor: Visitor): void {
+  const toLocal = (name: string) => name.slice(name.indexOf(':') + 1);
+  let attributes: Record<string, string> = {};
+  let text = '';
+  // `rPh` holds the pronunciation of a Japanese text.
+  let isPhonetic = false;
+  const parser = new Parser(
+    {
+      onopentagname: () => (attributes = {}),
+      onattribute: (name, value) => (attributes[toLocal(name)] = value),
+      onopentag(name) {
+        text = '';
+        isPhonetic ||= toLocal(name) === 'rPh';
+        visitor.open?.(toLocal(name), attributes);
+      },
+      ontext: (piece) => (text += piece),
+      onclosetag(name) {
+        if (!isPhonetic) visitor.close?.(toLocal(name), text);
+        isPhonetic &&= toLocal(name) !== 'rPh';
+      },
+    },
+    { xmlMode: true },
+  );
+  parser.end(xml);
 }
 
-function listTags(xml: string, wanted: string): readonly Tag[] {
-  return [...scan(xml)].filter(({ name }) => name === wanted);
+function listTags(xml: string, wanted: string): readonly Attributes[] {
+  const tags: Attributes[] = [];
+  scan(xml, { open: (name, attributes) => name === wanted && tags.push(attributes) });
+  return tags;
 }
 
-function readAttribute({ attributes }: Tag, name: string): string {
-  const pattern = new RegExp(String.raw`[\s:]${name}=(?:"([^"]*)"|'([^']*)')`);
-  const [, double, single] = pattern.exec(attributes) ?? [];
-  return decodeXML(double ?? single ?? '');
-}
-
-function readText({ text }: Tag): string {
-  return decodeXML(text)
+function unescapeText(text: string): string {
+  return text
     .replaceAll(/_x([\da-f]{4})_/gi, (_, hex: string) => String.fromCharCode(Number(`0x${hex}`)))
     .replaceAll(/\r\n?/g, '\n');
 }
@@ -75,18 +94,15 @@ function readText({ text }: Tag): string {
 function readTargets(parts: ReadonlyMap<string, string>, path: string): Map<string, string> {
   const xml = parts.get(`${getFolder(path)}/_rels/${getName(path)}.rels`) ?? '';
   const tags = listTags(xml, 'Relationship');
-  return new Map(tags.map((tag) => [readAttribute(tag, 'Id'), readAttribute(tag, 'Target')]));
+  return new Map(tags.map(({ Id = '', Target = '' }) => [Id, Target]));
 }
 
 function readStrings(xml: string): readonly string[] {
   const strings: string[] = [];
-  let previous = '';
-  for (const tag of scan(xml)) {
-    if (tag.name === 'si') strings.push('');
-    // `rPh` holds the pronunciation of a Japanese text.
-    if (tag.name === 't' && previous !== 'rPh') strings[strings.length - 1] += readText(tag);
-    previous = tag.name;
-  }
+  scan(xml, {
+    open: (name) => name === 'si' && strings.push(''),
+    close: (name, text) => name === 't' && (strings[strings.length - 1] += unescapeText(text)),
+  });
   return strings;
 }
 
@@ -99,7 +115,6 @@ function readSheet(xml: string, strings: readonly string[], targets: Map<string,
   let column = 0;
   let type = '';
   let formula = '';
-  let previous = '';
   const append = (text: string): void => {
     if (text === '') return;
     const texts = cells.get(row) ?? new Map<number, string>();
@@ -114,27 +129,29 @@ function readSheet(xml: string, strings: readonly string[], targets: Map<string,
     column = [...letters].reduce((sum, one) => 26 * sum + one.charCodeAt(0) - 64, 0) || column + 1;
     row = Number(digits ?? row);
   };
-  for (const tag of scan(xml)) {
-    if (tag.name === 'row') {
-      row = Number(readAttribute(tag, 'r')) || row + 1;
-      column = 0;
-    } else if (tag.name === 'c') {
-      moveTo(readAttribute(tag, 'r'));
-      type = readAttribute(tag, 't');
-      formula = '';
-    } else if (tag.name === 'v') append(readValue(readText(tag), type, strings));
-    else if (tag.name === 't' && previous !== 'rPh') append(readText(tag));
-    // A text in a formula has at most 255 characters, so a long link is joined with `&`.
-    else if (tag.name === 'f') formula = readText(tag).replaceAll(/" ?& ?"/g, '');
-    else if (tag.name === '/c') appendLink(/HYPERLINK\("([^"]*)/i.exec(formula)?.[1] ?? '');
-    else if (tag.name === 'hyperlink') {
-      moveTo(readAttribute(tag, 'ref'));
-      // Excel stores the part after `#` separately.
-      const link = [targets.get(readAttribute(tag, 'id')), readAttribute(tag, 'location')];
-      appendLink(link.filter(Boolean).join('#'));
-    }
-    previous = tag.name;
-  }
+  scan(xml, {
+    open(name, { r = '', t = '', ref = '', id = '', location }) {
+      if (name === 'row') {
+        row = Number(r) || row + 1;
+        column = 0;
+      } else if (name === 'c') {
+        moveTo(r);
+        type = t;
+        formula = '';
+      } else if (name === 'hyperlink') {
+        moveTo(ref);
+        // Excel stores the part after `#` separately.
+        appendLink([targets.get(id), location].filter(Boolean).join('#'));
+      }
+    },
+    close(name, text) {
+      if (name === 'v') append(readValue(unescapeText(text), type, strings));
+      else if (name === 't') append(unescapeText(text));
+      // A text in a formula has at most 255 characters, so a long link is joined with `&`.
+      else if (name === 'f') formula = unescapeText(text).replaceAll(/" ?& ?"/g, '');
+      else if (name === 'c') appendLink(/HYPERLINK\("([^"]*)/i.exec(formula)?.[1] ?? '');
+    },
+  });
   return cells;
 }
 

@@ -1,7 +1,14 @@
 /**
- * ZIP archives (PKWARE's APPNOTE 6.3), with ZIP64. Only the directory and the entries that are
- * asked for are read. No size in a header is trusted.
+ * ZIP archives. Only the directory and the entries that are asked for are read, and no size in a
+ * header is trusted. zip.js reads the directory, which fflate can do only with the whole archive in
+ * memory. fflate inflates the entries, because zip.js sets up web streams for each one, and took
+ * 2.5 times as long for 5,000 small files. Neither library exports its CRC-32.
  */
+import {
+  Reader,
+  WARNING_TRAILING_CENTRAL_DIRECTORY_DATA,
+  ZipReader,
+} from '@zip.js/zip.js/lib/zip-core-custom.js';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { inflate } from '../../sim-core/spec/deflate.ts';
 import { isSkipped, readRange, type DownloadFile } from './input.ts';
@@ -38,92 +45,58 @@ export async function listZip(
   file: DownloadFile,
   max: number,
 ): Promise<Result<readonly ZipEntry[] | null>> {
-  try {
-    const found = await findDirectory(file);
-    if (!found.ok) return found;
-    const [start, length] = found.value;
-    if (start + length > file.size) return err(DAMAGED);
-    if (length > MAX_DIRECTORY_BYTES) return ok(null);
-    const directory = await readRange(file, start, start + length);
-    return directory.ok ? readDirectory(directory.value, max) : directory;
-  } catch (error) {
-    // A DataView throws if a header points outside the data.
-    if (error instanceof RangeError) return err(DAMAGED);
-    throw error;
-  }
-}
-
-async function findDirectory(file: DownloadFile): Promise<Result<readonly [number, number]>> {
-  // The last record has 22 bytes and a comment. The ZIP64 records before it have 76.
-  const tailStart = Math.max(0, file.size - 0xffff - 98);
-  const tail = await readRange(file, tailStart, file.size);
-  if (!tail.ok) return tail;
-  const view = toView(tail.value);
-  let end = view.byteLength - 22;
-  while (view.getUint32(end, true) !== 0x06054b50) end--;
-  if (end < 20 || view.getUint32(end - 20, true) !== 0x07064b50) {
-    return ok([view.getUint32(end + 16, true), view.getUint32(end + 12, true)]);
-  }
-  const record = readUint64(view, end - 12) - tailStart;
-  return ok([readUint64(view, record + 48), readUint64(view, record + 40)]);
-}
-
-function readDirectory(bytes: Uint8Array, max: number): Result<readonly ZipEntry[] | null> {
-  const view = toView(bytes);
+  const source = new RangeReader(file);
+  // Names are never used as paths on disk, so an unsafe one need not spoil the archive.
+  const reader = new ZipReader(source, { strictness: 'tolerant', filenameValidation: 'tolerant' });
   const entries: ZipEntry[] = [];
-  for (let at = 0, next = 0; at < bytes.length; at = next) {
-    if (view.getUint32(at, true) !== 0x02014b50) return err(DAMAGED);
-    const nameEnd = at + 46 + view.getUint16(at + 28, true);
-    const extraEnd = nameEnd + view.getUint16(at + 30, true);
-    next = extraEnd + view.getUint16(at + 32, true);
-    const extra = bytes.subarray(nameEnd, extraEnd);
-    // Windows archivers put a name in UTF-8 into an extra field, after a version and a checksum.
-    const written = findExtra(extra, 0x7075)?.subarray(5) ?? bytes.subarray(at + 46, nameEnd);
-    const parts = decodeName(written).split(/[\\/]/);
-    const isLink = view.getUint16(at + 40, true) >> 12 === 0xa;
-    if (isLink || parts.some(isSkipped)) continue;
-    const name = parts.filter((part) => !/^\.{0,2}$/.test(part)).join('/');
-    if (name === '') continue;
-    if (entries.length >= max) return ok(null);
-    let used = 0;
-    const [size = 0, packedSize = 0, offset = 0] = [24, 20, 42].map((field) => {
-      const value = view.getUint32(at + field, true);
-      const wide = value === 0xffffffff && findExtra(extra, 1);
-      return wide ? readUint64(toView(wide), 8 * used++) : value;
-    });
-    entries.push({
-      name: parts.at(-1) === '' ? `${name}/` : name,
-      size,
-      packedSize,
-      offset,
-      method: view.getUint16(at + 10, true),
-      isEncrypted: (view.getUint16(at + 8, true) & 1) === 1,
-      crc: view.getUint32(at + 16, true),
-    });
+  try {
+    for await (const entry of reader.getEntriesGenerator()) {
+      const parts = entry.filename.split(/[\\/]/);
+      if (entry.symlink || parts.some(isSkipped)) continue;
+      const name = parts.filter((part) => !/^\.{0,2}$/.test(part)).join('/');
+      if (name === '') continue;
+      if (entries.length >= max) return ok(null);
+      entries.push({
+        name: parts.at(-1) === '' ? `${name}/` : name,
+        size: entry.uncompressedSize,
+        packedSize: entry.compressedSize,
+        offset: entry.offset,
+        method: entry.compressionMethod,
+        isEncrypted: entry.encrypted,
+        crc: entry.crc32 ?? 0,
+      });
+    }
+  } catch {
+    // The library throws a plain `Error` for every kind of damage.
+    return source.refusal ?? err(DAMAGED);
   }
-  return ok(entries);
+  // If the stated number of entries is too low, the library omits the others.
+  const hasMore = reader.warnings?.some(
+    (one) => one.reason === WARNING_TRAILING_CENTRAL_DIRECTORY_DATA,
+  );
+  return hasMore ? err(DAMAGED) : ok(entries);
 }
 
-function findExtra(extra: Uint8Array, id: number): Uint8Array | undefined {
-  for (let at = 0, end = 0; at + 4 <= extra.length; at = end) {
-    end = at + 4 + extra[at + 2]! + 256 * extra[at + 3]!;
-    if (extra[at]! + 256 * extra[at + 1]! === id) return extra.subarray(at + 4, end);
+/** Gives zip.js the ranges of a file, up to the limit for a directory. */
+class RangeReader extends Reader<DownloadFile> {
+  /** The result of `listZip` after a range was not read. */
+  refusal: Result<null> | undefined;
+  readonly #file: DownloadFile;
+
+  constructor(file: DownloadFile) {
+    super(file);
+    this.#file = file;
+    this.size = file.size;
   }
-  return undefined;
-}
 
-const UTF8 = new TextDecoder();
-
-/** Bytes 0x80 to 0xff. */
-const CP437 =
-  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐' +
-  '└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
-
-/** Ignores the flag for UTF-8, because macOS does not set it. */
-function decodeName(bytes: Uint8Array): string {
-  const name = UTF8.decode(bytes);
-  if (!name.includes('\ufffd')) return name;
-  return Array.from(bytes, (byte) => CP437[byte - 0x80] ?? String.fromCharCode(byte)).join('');
+  override async readUint8Array(start: number, length: number): Promise<Uint8Array<ArrayBuffer>> {
+    const end = Math.min(start + length, this.size);
+    if (start >= end) return new Uint8Array();
+    const read = end - start > MAX_DIRECTORY_BYTES ? null : await readRange(this.#file, start, end);
+    if (read?.ok) return new Uint8Array(read.value);
+    this.refusal = read ?? ok(null);
+    throw new Error('The range was not read.');
+  }
 }
 
 const STORED = 0;
@@ -145,7 +118,7 @@ export async function unzipEntry(
   const header = await readRange(file, offset, offset + 30);
   if (!header.ok) return header;
   if (header.value.length < 30 || !isZip(header.value)) return err(DAMAGED_ENTRY);
-  const view = toView(header.value);
+  const view = new DataView(header.value.buffer, header.value.byteOffset);
   const start = offset + 30 + view.getUint16(26, true) + view.getUint16(28, true);
   if (start + packedSize > file.size) return err(DAMAGED_ENTRY);
   const packed = await readRange(file, start, start + packedSize);
@@ -169,12 +142,4 @@ function computeCrc(bytes: Uint8Array): number {
     crc = CRC_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8);
   }
   return ~crc >>> 0;
-}
-
-function toView(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-}
-
-function readUint64(view: DataView, at: number): number {
-  return Number(view.getBigUint64(at, true));
 }

@@ -215,7 +215,15 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'scenarios/assignments',
     '@lezer/javascript',
   ],
-  'grading/downloads': [...FRONT_END, 'entities', 'fflate'],
+  'grading/downloads': [
+    ...FRONT_END,
+    '@zip.js/zip.js',
+    'entities',
+    'fflate',
+    'htmlparser2',
+    'js-yaml',
+    'postal-mime',
+  ],
   // The test of real node programs. It runs only in Node, and loads on demand.
   programs: [...FRONT_END, 'node:', 'esbuild', 'readable-stream', 'xstate', 'zod'],
   cli: [

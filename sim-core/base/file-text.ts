@@ -7,7 +7,7 @@ import { err, ok, type Result } from './result.ts';
 
 export const EMPTY_FILE_ERROR = 'This file is empty.';
 
-const ENCODING_ERROR =
+export const ENCODING_ERROR =
   'The file is not UTF-8 text. Its encoding may be Windows-1252, GBK, Shift JIS, or UTF-16 ' +
   'without a byte order mark. Save it as UTF-8, or as “CSV UTF-8” in a spreadsheet.';
 
