@@ -1,5 +1,5 @@
 /** Reader of a course that an option names: a pack file, or a built-in course. */
-import { MAX_FILE_BYTES, TOO_LARGE } from '../grading/downloads/read-file.ts';
+import { MAX_FILE_BYTES, TOO_LARGE } from '../grading/downloads/readers/read-file.ts';
 import { COURSES } from '../scenarios/courses/all.ts';
 import { decodeFileText } from '../sim-core/base/file-text.ts';
 import { suggest } from '../sim-core/base/nearest.ts';

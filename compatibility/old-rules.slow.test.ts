@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { listUnmarkedSteps } from '../cli/site/warnings.ts';
 import { runLightcone } from '../cli/testing/command.ts';
-import { readPackedCode } from '../grading/downloads/code.ts';
+import { readPackedCode } from '../grading/downloads/readers/code.ts';
 import { findCounterexample } from '../package/protocols.ts';
 import { replay, save } from '../package/playwright/testing/saved.ts';
 import { openStrict } from '../package/playwright/testing/strict.ts';

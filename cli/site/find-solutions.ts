@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { checkStarter } from '../../grading/check-starter.ts';
-import { isZip, listZip, unzipEntry } from '../../grading/downloads/zip.ts';
+import { isZip, listZip, unzipEntry } from '../../grading/downloads/readers/zip.ts';
 import { decodeLoosely } from '../../sim-core/base/file-text.ts';
 import { printable, quoted } from '../../sim-core/base/quoted.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';

@@ -4,7 +4,7 @@ import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { fullName, type AssignmentStep, type Pack } from '../../sim-core/teaching/pack.ts';
 import { readStarter } from '../../sim-core/teaching/students-copy.ts';
 import type { WantedAssignment } from '../downloads/choose-code.ts';
-import type { Student } from '../downloads/list-students.ts';
+import type { Student } from '../downloads/owners/list-students.ts';
 import type { AssignmentOrigin } from '../task.ts';
 import type { GradedQuestion } from './graded-class.ts';
 import type { FrontEnd, Subject } from './request.ts';

@@ -1,10 +1,10 @@
 /** The class job: reads a download and marks every answer. The terminal and the page run it. */
 import { COURSES } from '../../scenarios/courses/all.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
-import type { DownloadItem } from '../downloads/input.ts';
-import type { Student } from '../downloads/list-students.ts';
+import type { DownloadItem } from '../downloads/readers/input.ts';
+import type { Student } from '../downloads/owners/list-students.ts';
 import { readDownload, type Download } from '../downloads/read-download.ts';
-import type { UnreadableEntry } from '../downloads/submissions.ts';
+import type { UnreadableEntry } from '../downloads/owners/submissions.ts';
 import { listWarnings } from '../downloads/warnings.ts';
 import { listAssignments, type ClassAssignment } from './assignments.ts';
 import { flagChanges, flagHistories, flagJoined, flagLayout } from './flags.ts';

@@ -2,8 +2,8 @@
 import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
 import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';
 import type { SketchMarks } from '../../sim-core/teaching/mark-sketches.ts';
-import type { Level } from '../downloads/levels.ts';
-import type { UnreadableEntry } from '../downloads/submissions.ts';
+import type { Level } from '../downloads/owners/levels.ts';
+import type { UnreadableEntry } from '../downloads/owners/submissions.ts';
 
 export interface GradedClass {
   readonly title: string | null;

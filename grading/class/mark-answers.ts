@@ -11,7 +11,7 @@ import { packStepCode } from '../../sim-core/teaching/code-step.ts';
 import { createLessonMarker, markAttempt, markCustom } from '../../sim-core/teaching/mark.ts';
 import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';
 import { fullName, isNamed, type Pack, type ProtocolStep } from '../../sim-core/teaching/pack.ts';
-import { getQuestionId } from '../downloads/answer-keys.ts';
+import { getQuestionId } from '../downloads/owners/answer-keys.ts';
 import type { Mark } from './graded-class.ts';
 import type { FrontEnd, GradingLibrary } from './request.ts';
 

@@ -1,7 +1,7 @@
 /** Marking of a class's code: the choice of each student's source, and the grader's tasks. */
 import { leaveUnmarked, type CodeGrade } from '../../sim-core/teaching/code-grade.ts';
 import { chooseCode, type ChosenCode } from '../downloads/choose-code.ts';
-import type { Student } from '../downloads/list-students.ts';
+import type { Student } from '../downloads/owners/list-students.ts';
 import type { ClassAssignment } from './assignments.ts';
 import type { Mark } from './graded-class.ts';
 import { createProgress } from './progress.ts';

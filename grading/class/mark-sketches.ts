@@ -3,7 +3,7 @@ import { count } from '../../sim-core/base/format.ts';
 import { FORMERLY_MISREAD } from '../../sim-core/sketches/former-reading.ts';
 import { computeCredit, createSketchMarker } from '../../sim-core/teaching/mark-sketches.ts';
 import type { Difference, SketchMarks } from '../../sim-core/teaching/mark-sketches.ts';
-import type { Student } from '../downloads/list-students.ts';
+import type { Student } from '../downloads/owners/list-students.ts';
 import type { Mark } from './graded-class.ts';
 import type { SketchQuestion } from './questions.ts';
 import { describeCells } from './sketch-summary.ts';

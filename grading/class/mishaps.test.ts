@@ -3,7 +3,7 @@ import { parse } from 'csv-parse/sync';
 import { expect, test } from 'vitest';
 import { writePack } from '../../sim-core/teaching/pack.ts';
 import { deriveId } from '../../sim-core/teaching/step-id.ts';
-import { EMPTY_FOLDER } from '../downloads/input.ts';
+import { EMPTY_FOLDER } from '../downloads/readers/input.ts';
 import { toItems } from '../downloads/testing/submissions.ts';
 import { applyTextCredits, listFreeText } from './free-text.ts';
 import { writeGradebook } from './gradebook.ts';

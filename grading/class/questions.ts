@@ -6,8 +6,8 @@ import type { SketchAnswer, StudentAnswer } from '../../sim-core/teaching/answer
 import { asksQuestion, fullName } from '../../sim-core/teaching/pack.ts';
 import type { Pack, SketchStep, Step } from '../../sim-core/teaching/pack.ts';
 import { countSketches, getSketchTitle } from '../../sim-core/teaching/sketch-step.ts';
-import { getQuestionId } from '../downloads/answer-keys.ts';
-import type { Student } from '../downloads/list-students.ts';
+import { getQuestionId } from '../downloads/owners/answer-keys.ts';
+import type { Student } from '../downloads/owners/list-students.ts';
 import type { ClassAssignment } from './assignments.ts';
 import type { GradedQuestion } from './graded-class.ts';
 import type { GradingLibrary } from './request.ts';

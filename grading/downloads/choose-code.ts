@@ -1,13 +1,19 @@
 /** The choice of the code to grade, among everything that a student handed in. */
 import { splitSource } from '../../sim-core/spec/protocol-source.ts';
-import { compareTimes, describeNothing, describeUnread, findLater, joinFlags } from './attempts.ts';
-import { isProtocol, readTitle, removeComments } from './code.ts';
-import { isAside, isBackup, isCompiled } from './file-kinds.ts';
-import { listMissingImports } from './imports.ts';
-import type { Student } from './list-students.ts';
-import { getName, getStem } from './paths.ts';
+import {
+  compareTimes,
+  describeNothing,
+  describeUnread,
+  findLater,
+  joinFlags,
+} from './owners/attempts.ts';
+import { isProtocol, readTitle, removeComments } from './readers/code.ts';
+import { isAside, isBackup, isCompiled } from './readers/file-kinds.ts';
+import { listMissingImports } from './readers/imports.ts';
+import type { Student } from './owners/list-students.ts';
+import { getName, getStem } from './readers/paths.ts';
 import { hasUntouchedGaps, isStarter, normaliseCode } from './starters.ts';
-import type { Submission } from './submissions.ts';
+import type { Submission } from './owners/submissions.ts';
 
 export interface WantedAssignment {
   /** The name that answers refer to: a built-in id, or `<pack id>/<step name>`. */

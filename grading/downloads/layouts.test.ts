@@ -1,7 +1,7 @@
 /** Layouts that no platform has made. No row may ever have the work of two students. */
 import { describe, expect, test } from 'vitest';
 import { writePack } from '../../sim-core/teaching/pack.ts';
-import { EMPTY_FOLDER } from './input.ts';
+import { EMPTY_FOLDER } from './readers/input.ts';
 import { readDownload } from './read-download.ts';
 import { file, link, toItems, zip } from './testing/submissions.ts';
 

@@ -1,10 +1,14 @@
 /** The entry point: reads what students handed in, and groups it by student. */
-import type { FoundPack } from './course-files.ts';
-import type { DownloadItem } from './input.ts';
-import { findUnclearLayout, type UnclearLayout } from './levels.ts';
-import { listStudents, type Student } from './list-students.ts';
-import { readSources } from './sources.ts';
-import { collectSubmissions, type ReadOptions, type UnreadableEntry } from './submissions.ts';
+import type { FoundPack } from './owners/course-files.ts';
+import type { DownloadItem } from './readers/input.ts';
+import { findUnclearLayout, type UnclearLayout } from './owners/levels.ts';
+import { listStudents, type Student } from './owners/list-students.ts';
+import { readSources } from './readers/sources.ts';
+import {
+  collectSubmissions,
+  type ReadOptions,
+  type UnreadableEntry,
+} from './owners/submissions.ts';
 
 export interface Download {
   readonly students: readonly Student[];

@@ -2,7 +2,7 @@
 import { hashText } from '../../sim-core/base/hash.ts';
 import { splitSource } from '../../sim-core/spec/protocol-source.ts';
 import { GAP_COMMENT } from '../../sim-core/teaching/students-copy.ts';
-import { removeComments } from './code.ts';
+import { removeComments } from './readers/code.ts';
 
 /** Equal for two sources that differ only in what an editor or a formatter changes. */
 export function normaliseCode(source: string): string {

@@ -1,8 +1,8 @@
 /** Warnings of `grade`: unreadable entries, and results that the teacher should check. */
 import { ENGINE_FORMAT } from '../../sim-core/base/engine-format.ts';
-import type { Student } from './list-students.ts';
-import type { UnreadableEntry } from './submissions.ts';
-import { isSameName } from './owner.ts';
+import type { Student } from './owners/list-students.ts';
+import type { UnreadableEntry } from './owners/submissions.ts';
+import { isSameName } from './readers/owner.ts';
 
 export function describeUnreadable({ from, name, error, code }: UnreadableEntry): string {
   if (code === 'missing-file') return error;

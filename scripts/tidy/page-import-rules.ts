@@ -84,8 +84,8 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/worker/sandbox',
     'app/worker/offline/messages.ts',
     'sim-core/jobs/job.ts',
-    'grading/downloads/code.ts',
-    'grading/downloads/input.ts',
+    'grading/downloads/readers/code.ts',
+    'grading/downloads/readers/input.ts',
     'scenarios/assignments/all.ts?data',
     'scenarios/challenges/all.ts',
     'scenarios/courses/all.ts',
@@ -93,7 +93,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // Views and editors of the open run.
   'app/panels': [
     ...PANELS,
-    'grading/downloads/input.ts',
+    'grading/downloads/readers/input.ts',
     'scenarios/hidden-bugs.ts',
     'sim-core/conditions',
     'sim-core/formats/exports',

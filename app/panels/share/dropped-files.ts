@@ -1,5 +1,5 @@
 /** Listing of the files in a drop, which may include folders. Each file is named by its path. */
-import { isSkipped } from '../../../grading/downloads/input.ts';
+import { isSkipped } from '../../../grading/downloads/readers/input.ts';
 import { MAX_FILES } from '../../../sim-core/formats/imports/limits.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Whether a file of code is a student's answer to a course, or some other protocol. */
-import { readTitle } from '../../../grading/downloads/code.ts';
+import { readTitle } from '../../../grading/downloads/readers/code.ts';
 import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
 import { findPack, packs } from './packs.ts';
 

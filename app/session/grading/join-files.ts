@@ -1,5 +1,5 @@
 /** The files of several drops as one download, in which each path stands for one file. */
-import { isSkipped } from '../../../grading/downloads/input.ts';
+import { isSkipped } from '../../../grading/downloads/readers/input.ts';
 
 /** In bytes. Larger files stay on disk. */
 const MAX_COPY = 20_000_000;

@@ -1,5 +1,9 @@
 /** The browser's files as the items of a download. */
-import { EMPTY_FOLDER, isSkipped, type DownloadItem } from '../../../grading/downloads/input.ts';
+import {
+  EMPTY_FOLDER,
+  isSkipped,
+  type DownloadItem,
+} from '../../../grading/downloads/readers/input.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import { MAX_FILES } from '../../../sim-core/formats/imports/limits.ts';
 

@@ -2,7 +2,7 @@
 import { symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { EMPTY_FOLDER } from '../../../grading/downloads/input.ts';
+import { EMPTY_FOLDER } from '../../../grading/downloads/readers/input.ts';
 import { listDownload } from './list-download.ts';
 import { write } from './testing/folder.ts';
 

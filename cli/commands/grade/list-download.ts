@@ -2,10 +2,14 @@
 import { closeSync, existsSync, openSync, readdirSync } from 'node:fs';
 import { readSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { EMPTY_FOLDER, isSkipped, type DownloadItem } from '../../../grading/downloads/input.ts';
-import { hasAddress, hasSubmissionLink } from '../../../grading/downloads/links.ts';
-import { countShared } from '../../../grading/downloads/paths.ts';
-import { isPlatformName } from '../../../grading/downloads/platforms.ts';
+import {
+  EMPTY_FOLDER,
+  isSkipped,
+  type DownloadItem,
+} from '../../../grading/downloads/readers/input.ts';
+import { hasAddress, hasSubmissionLink } from '../../../grading/downloads/readers/links.ts';
+import { countShared } from '../../../grading/downloads/readers/paths.ts';
+import { isPlatformName } from '../../../grading/downloads/owners/platforms.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { findPackedAnswers } from '../../../sim-core/teaching/read-answers.ts';
 import { describeReadError, isFile } from '../../input.ts';

@@ -2,7 +2,7 @@
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { writeAnswers, type StudentAnswers } from '../../../sim-core/teaching/submission.ts';
-import type { DownloadItem } from '../../downloads/input.ts';
+import type { DownloadItem } from '../../downloads/readers/input.ts';
 import { gradeClass } from '../grade-class.ts';
 import type { GradedClass } from '../graded-class.ts';
 import type { FrontEnd } from '../request.ts';

@@ -5,7 +5,7 @@ import {
   writeAnswers,
   type StudentAnswers,
 } from '../../../sim-core/teaching/submission.ts';
-import type { DownloadFile } from '../input.ts';
+import type { DownloadFile } from '../readers/input.ts';
 import { readDownload } from '../read-download.ts';
 import { describeUnreadable } from '../warnings.ts';
 

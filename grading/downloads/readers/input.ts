@@ -1,5 +1,5 @@
 /** A download as a front end supplies it: the terminal from disk, and the page from a drop. */
-import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
+import { err, ok, type Problem, type Result } from '../../../sim-core/base/result.ts';
 
 export type DownloadItem = DownloadFile | UnreadablePath | { readonly link: string };
 

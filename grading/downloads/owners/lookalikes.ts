@@ -3,10 +3,10 @@
  * in Sakai, and would turn a class into one student. The files under such a name must therefore
  * look like one student's work.
  */
-import { isProjectFolder } from './file-kinds.ts';
+import { isProjectFolder } from '../readers/file-kinds.ts';
 import { nameFolder } from './folders.ts';
-import { isGenericLabel, isNamedAfter, isOnePerson } from './owner.ts';
-import { getStem, listFolders } from './paths.ts';
+import { isGenericLabel, isNamedAfter, isOnePerson } from '../readers/owner.ts';
+import { getStem, listFolders } from '../readers/paths.ts';
 
 /** A file of answers, or a protocol. */
 export interface Work {

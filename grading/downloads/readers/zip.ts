@@ -9,8 +9,8 @@ import {
   WARNING_TRAILING_CENTRAL_DIRECTORY_DATA,
   ZipReader,
 } from '@zip.js/zip.js/lib/zip-core-custom.js';
-import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { inflate } from '../../sim-core/spec/deflate.ts';
+import { err, ok, type Result } from '../../../sim-core/base/result.ts';
+import { inflate } from '../../../sim-core/spec/deflate.ts';
 import { isSkipped, readRange, type DownloadFile } from './input.ts';
 
 export interface ZipEntry {

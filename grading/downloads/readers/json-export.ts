@@ -1,8 +1,8 @@
 /** JSON and JSON Lines input: exports of forms, course platforms and chats. */
-import { isObject, type Fields } from '../../sim-core/base/fields.ts';
-import { MAX_DEPTH, readJson } from '../../sim-core/base/json-text.ts';
-import type { Json } from '../../sim-core/base/json.ts';
-import { ANSWERS_FORMAT } from '../../sim-core/teaching/submission.ts';
+import { isObject, type Fields } from '../../../sim-core/base/fields.ts';
+import { MAX_DEPTH, readJson } from '../../../sim-core/base/json-text.ts';
+import type { Json } from '../../../sim-core/base/json.ts';
+import { ANSWERS_FORMAT } from '../../../sim-core/teaching/submission.ts';
 import { findOwner, isNumberedTask } from './columns.ts';
 import { NO_LINK, readCells, type Entry } from './entry.ts';
 import { hasSubmissionLink } from './links.ts';

@@ -3,8 +3,8 @@
  * detects no separator from headings, and after an unclosed quote it drops all further rows, even
  * with `relax_quotes` and `skip_records_with_error`.
  */
-import { parseRecords } from '../../sim-core/formats/imports/csv/records.ts';
-import { readDirective, SEPARATORS } from '../../sim-core/formats/imports/csv/separators.ts';
+import { parseRecords } from '../../../sim-core/formats/imports/csv/records.ts';
+import { readDirective, SEPARATORS } from '../../../sim-core/formats/imports/csv/separators.ts';
 import { classifyHeading } from './columns.ts';
 import type { Entry } from './entry.ts';
 import { hasSubmissionLink } from './links.ts';

@@ -1,7 +1,10 @@
 /** Link search: finds the submission links in a text, and reports other links. */
-import { printable } from '../../sim-core/base/quoted.ts';
-import { err, type Result } from '../../sim-core/base/result.ts';
-import { readAnswersInLink, type ParsedSubmission } from '../../sim-core/teaching/read-answers.ts';
+import { printable } from '../../../sim-core/base/quoted.ts';
+import { err, type Result } from '../../../sim-core/base/result.ts';
+import {
+  readAnswersInLink,
+  type ParsedSubmission,
+} from '../../../sim-core/teaching/read-answers.ts';
 import { readPackedCode } from './code.ts';
 import { unwrapLinks } from './unwrap-link.ts';
 

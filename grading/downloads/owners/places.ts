@@ -1,16 +1,16 @@
 /** Whose work a file is, as far as its path and the platform's lists tell. */
 import { findCodeFolders } from './code-folders.ts';
-import { isProtocol, readTitle } from './code.ts';
-import { isAside, isCompiled } from './file-kinds.ts';
+import { isProtocol, readTitle } from '../readers/code.ts';
+import { isAside, isCompiled } from '../readers/file-kinds.ts';
 import { indexPaths, toSeries, type PathOwner } from './folders.ts';
 import { findStatedAttempts } from './levels.ts';
-import type { SubmissionResult } from './links.ts';
+import type { SubmissionResult } from '../readers/links.ts';
 import { ANSWERS, type Work } from './lookalikes.ts';
-import { describeOwner, isGenericLabel, isNamedAfter, isOnePerson } from './owner.ts';
-import { nameKey, splitWords, tidyName, type Owner } from './owner.ts';
-import { getFolder, getName, getStem, listAncestors } from './paths.ts';
+import { describeOwner, isGenericLabel, isNamedAfter, isOnePerson } from '../readers/owner.ts';
+import { nameKey, splitWords, tidyName, type Owner } from '../readers/owner.ts';
+import { getFolder, getName, getStem, listAncestors } from '../readers/paths.ts';
 import { findAttempts, type Attempt } from './platforms.ts';
-import type { Source } from './sources.ts';
+import type { Source } from '../readers/sources.ts';
 
 export interface Place {
   /** Never empty. An unknown owner is `{}`. */

@@ -1,7 +1,7 @@
 /** An entry is one file, row, record or line, with the submissions in it. */
-import { err } from '../../sim-core/base/result.ts';
-import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
-import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
+import { err } from '../../../sim-core/base/result.ts';
+import { readAnswers } from '../../../sim-core/teaching/read-answers.ts';
+import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';
 import { extractCode, readCode } from './code.ts';
 import { findLinksInCell, hasSubmissionLink, isOpaque, type SubmissionResult } from './links.ts';
 import type { Owner } from './owner.ts';

@@ -4,8 +4,8 @@
  */
 import { nameFolder, toOwner, toSeries } from './folders.ts';
 import type { Student } from './list-students.ts';
-import { isGenericLabel } from './owner.ts';
-import { getFolder, getName, getStem, listAncestors } from './paths.ts';
+import { isGenericLabel } from '../readers/owner.ts';
+import { getFolder, getName, getStem, listAncestors } from '../readers/paths.ts';
 import type { Attempt } from './platforms.ts';
 
 export interface UnclearLayout {

@@ -1,6 +1,6 @@
 /** The files that a student's protocol imports, carried in its source as a link carries them. */
-import { joinSource, MAIN, splitSource } from '../../sim-core/spec/protocol-source.ts';
-import type { CarriedFile, Imports } from '../../sim-core/spec/protocol-source.ts';
+import { joinSource, MAIN, splitSource } from '../../../sim-core/spec/protocol-source.ts';
+import type { CarriedFile, Imports } from '../../../sim-core/spec/protocol-source.ts';
 import { removeComments } from './code.ts';
 import { countShared, getFolder, listFolders, resolvePath } from './paths.ts';
 

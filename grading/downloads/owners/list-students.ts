@@ -1,10 +1,10 @@
 /** The class list: each student's name, answers and submissions. */
-import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import { ENGINE_FORMAT } from '../../sim-core/base/engine-format.ts';
+import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { ENGINE_FORMAT } from '../../../sim-core/base/engine-format.ts';
 import { isSameAnswer, toAnswerKey } from './answer-keys.ts';
 import { compareTimes, describeNothing, describeProblems, describeUnread } from './attempts.ts';
 import { findLater, joinFlags, sortByTime } from './attempts.ts';
-import { describeOwner, nameKey } from './owner.ts';
+import { describeOwner, nameKey } from '../readers/owner.ts';
 import { groupByStudent, type SubmissionGroup } from './students.ts';
 import type { Submission } from './submissions.ts';
 

@@ -3,7 +3,7 @@
  * `read-excel-file` does not give the targets of hyperlinks, so this reads the XML.
  */
 import { Parser } from 'htmlparser2';
-import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { hasSubmissionLink, isOpaque } from './links.ts';
 import { tidyName } from './owner.ts';

@@ -1,6 +1,12 @@
 /** The student that a folder names, among files of answers. */
-import { isFullName, isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
-import { countShared, getFolder, getName, getStem, listFolders } from './paths.ts';
+import {
+  isFullName,
+  isGenericLabel,
+  isStudentNumber,
+  tidyName,
+  type Owner,
+} from '../readers/owner.ts';
+import { countShared, getFolder, getName, getStem, listFolders } from '../readers/paths.ts';
 
 export interface PathOwner {
   readonly owner: Owner;

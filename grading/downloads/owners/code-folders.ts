@@ -1,10 +1,23 @@
 /** Students' folders and repositories among files of code that no platform has named. */
-import { readTitle } from './code.ts';
-import { isProjectFolder } from './file-kinds.ts';
+import { readTitle } from '../readers/code.ts';
+import { isProjectFolder } from '../readers/file-kinds.ts';
 import { MAX_COPIES, nameFolder, toOwner, toSeries } from './folders.ts';
-import { isFullName, isGenericLabel, isStudentNumber, splitWords, tidyName } from './owner.ts';
-import type { Owner } from './owner.ts';
-import { countShared, getFolder, getName, getStem, listAncestors, listFolders } from './paths.ts';
+import {
+  isFullName,
+  isGenericLabel,
+  isStudentNumber,
+  splitWords,
+  tidyName,
+} from '../readers/owner.ts';
+import type { Owner } from '../readers/owner.ts';
+import {
+  countShared,
+  getFolder,
+  getName,
+  getStem,
+  listAncestors,
+  listFolders,
+} from '../readers/paths.ts';
 import type { Attempt } from './platforms.ts';
 
 interface Folder {

@@ -3,10 +3,10 @@
  * a teacher will notice a duplicate row but not a missing one.
  */
 import { haveCommonQuestion, haveDifferentAnswers } from './answer-keys.ts';
-import { getFolder, getStem } from './paths.ts';
+import { getFolder, getStem } from '../readers/paths.ts';
 import type { Submission } from './submissions.ts';
-import { describeOwner, isGenericLabel, isOnePerson, isSameName } from './owner.ts';
-import { isNamedAfter, isSameSpelling, nameKey, stripGenericWords } from './owner.ts';
+import { describeOwner, isGenericLabel, isOnePerson, isSameName } from '../readers/owner.ts';
+import { isNamedAfter, isSameSpelling, nameKey, stripGenericWords } from '../readers/owner.ts';
 
 /** The submissions of one student. */
 export type SubmissionGroup = readonly Submission[];

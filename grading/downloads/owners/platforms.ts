@@ -3,12 +3,12 @@
  * source code of Moodle, Canvas and `gh classroom`, and public scripts that read the downloads of
  * Blackboard, Brightspace and Gradescope.
  */
-import { BLACKBOARD_PREFIX, isReceipt } from './file-kinds.ts';
-import { GRADESCOPE_LIST, readGradescope } from './gradescope.ts';
+import { BLACKBOARD_PREFIX, isReceipt } from '../readers/file-kinds.ts';
+import { GRADESCOPE_LIST, readGradescope } from '../readers/gradescope.ts';
 import { findLookalikes, type NamedFile, type Work } from './lookalikes.ts';
-import { isGenericLabel, tidyName, type Owner } from './owner.ts';
-import { countShared, getFolder, getName, resolvePath } from './paths.ts';
-import { readTime } from './times.ts';
+import { isGenericLabel, tidyName, type Owner } from '../readers/owner.ts';
+import { countShared, getFolder, getName, resolvePath } from '../readers/paths.ts';
+import { readTime } from '../readers/times.ts';
 
 /** A file's place in the work of one student or team. */
 export interface Attempt {

@@ -1,7 +1,7 @@
 /** The question that an answer belongs to, and the comparison of two submissions' answers. */
-import { canonical } from '../../sim-core/base/json.ts';
-import type { AnswerOrigin, StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
+import { canonical } from '../../../sim-core/base/json.ts';
+import type { AnswerOrigin, StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 
 export function getQuestionId(answer: StudentAnswer): string {
   if ('lesson' in answer) return answer.lesson;

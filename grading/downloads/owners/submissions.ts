@@ -2,20 +2,20 @@
  * Collection of submissions from files, folders and links. Every row and link becomes either a
  * submission or an unreadable entry. An unreadable entry does not stop the others.
  */
-import { err, ok, toProblem, type Problem } from '../../sim-core/base/result.ts';
-import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
-import { isProtocol } from './code.ts';
+import { err, ok, toProblem, type Problem } from '../../../sim-core/base/result.ts';
+import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
+import { isProtocol } from '../readers/code.ts';
 import { readCourseFiles, type FoundPack } from './course-files.ts';
-import { NO_LINK, type Entry } from './entry.ts';
-import { isAside } from './file-kinds.ts';
-import { carryImports } from './imports.ts';
-import type { SubmissionResult } from './links.ts';
-import { describeOwner, isGenericLabel, isOnePerson, isSimilarName } from './owner.ts';
-import { splitWords, tidyName, type Owner } from './owner.ts';
-import { getFolder, getName } from './paths.ts';
+import { NO_LINK, type Entry } from '../readers/entry.ts';
+import { isAside } from '../readers/file-kinds.ts';
+import { carryImports } from '../readers/imports.ts';
+import type { SubmissionResult } from '../readers/links.ts';
+import { describeOwner, isGenericLabel, isOnePerson, isSimilarName } from '../readers/owner.ts';
+import { splitWords, tidyName, type Owner } from '../readers/owner.ts';
+import { getFolder, getName } from '../readers/paths.ts';
 import { findPlaces, getCode, hasWork, listTypedNames, type Place } from './places.ts';
 import type { Attempt } from './platforms.ts';
-import type { Source } from './sources.ts';
+import type { Source } from '../readers/sources.ts';
 
 interface CollectedSubmissions {
   readonly handed: Submission[];

@@ -1,8 +1,8 @@
 /** Code as a submission. It is recognised by its text, and never run here. */
-import { err, ok } from '../../sim-core/base/result.ts';
-import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
-import { hasOldRules } from '../../sim-core/spec/protocol-link.ts';
-import { findSizeError, splitSource } from '../../sim-core/spec/protocol-source.ts';
+import { err, ok } from '../../../sim-core/base/result.ts';
+import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import { hasOldRules } from '../../../sim-core/spec/protocol-link.ts';
+import { findSizeError, splitSource } from '../../../sim-core/spec/protocol-source.ts';
 import type { SubmissionResult } from './links.ts';
 
 export function readCode(source: string, notices: readonly string[] = []): SubmissionResult {

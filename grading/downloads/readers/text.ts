@@ -1,7 +1,7 @@
 /** Plain-text input: chat logs, e-mails and lists of links. */
-import { err } from '../../sim-core/base/result.ts';
-import { ANSWERS_FORMAT } from '../../sim-core/teaching/submission.ts';
-import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
+import { err } from '../../../sim-core/base/result.ts';
+import { ANSWERS_FORMAT } from '../../../sim-core/teaching/submission.ts';
+import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';
 import { classifyHeading } from './columns.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { findLinks, hasAddress, hasSubmissionLink, type FoundLink } from './links.ts';

@@ -2,13 +2,13 @@
  * Course files in a download. The lecturer's copy supplies the course. Any other copy was handed in
  * by mistake, and is a student's unreadable file.
  */
-import { err } from '../../sim-core/base/result.ts';
-import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { readPack } from '../../sim-core/teaching/read-pack.ts';
-import { isGenericLabel, splitWords } from './owner.ts';
-import { getStem } from './paths.ts';
+import { err } from '../../../sim-core/base/result.ts';
+import type { Pack } from '../../../sim-core/teaching/pack.ts';
+import { readPack } from '../../../sim-core/teaching/read-pack.ts';
+import { isGenericLabel, splitWords } from '../readers/owner.ts';
+import { getStem } from '../readers/paths.ts';
 import type { Place } from './places.ts';
-import type { Source } from './sources.ts';
+import type { Source } from '../readers/sources.ts';
 
 export interface FoundPack {
   readonly pack: Pack;

@@ -1,10 +1,14 @@
 /** File input: decodes a file, detects its kind, and returns its entries. */
-import { decodeFileText, EMPTY_FILE_ERROR, ENCODING_ERROR } from '../../sim-core/base/file-text.ts';
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
-import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
-import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
-import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
+import {
+  decodeFileText,
+  EMPTY_FILE_ERROR,
+  ENCODING_ERROR,
+} from '../../../sim-core/base/file-text.ts';
+import { ok, err, type Result } from '../../../sim-core/base/result.ts';
+import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
+import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
+import { readAnswers } from '../../../sim-core/teaching/read-answers.ts';
+import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';
 import { extractCode, readCode } from './code.ts';
 import { readCsv } from './csv.ts';
 import { NO_LINK, type Entry } from './entry.ts';
