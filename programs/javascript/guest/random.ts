@@ -1,22 +1,15 @@
 /**
- * Seeded random numbers, from Chris Doty-Humphrey's sfc32. Its state has 128 bits, so the streams
- * of two processes do not overlap and their ids do not collide.
+ * Seeded random numbers. The generator's state has 128 bits, so the streams of two processes do not
+ * overlap and their ids do not collide.
  */
+import { Sfc32 } from '../../../sim-core/base/sfc32.ts';
 import { host } from './host.ts';
 
-const state = Int32Array.of(0x9e3779b9, host.seed, ~host.seed, 1);
+const stream = new Sfc32([0x9e3779b9, host.seed, ~host.seed, 1]);
 for (let round = 0; round < 15; round++) drawWord();
 
 export function drawWord(): number {
-  const b = state[1] ?? 0;
-  const c = state[2] ?? 0;
-  const counter = state[3] ?? 0;
-  const word = ((state[0] ?? 0) + b + counter) | 0;
-  state[0] = b ^ (b >>> 9);
-  state[1] = c + (c << 3);
-  state[2] = ((c << 21) | (c >>> 11)) + word;
-  state[3] = counter + 1;
-  return word >>> 0;
+  return stream.next();
 }
 
 export function random(): number {
