@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Heap } from './heap.ts';
+import { compareCosts, Heap } from './heap.ts';
 
 it('behaves like a sorted list under any sequence of operations', async () => {
   await fc.assert(
@@ -19,6 +19,26 @@ it('behaves like a sorted list under any sequence of operations', async () => {
       }
     }),
   );
+});
+
+it('stays in order when the cost of the first item changes', async () => {
+  const costs = fc.array(fc.oneof(fc.nat(99), fc.constant(Infinity)), { minLength: 1 });
+  await fc.assert(
+    fc.property(costs, costs, (initial, changes) => {
+      const items = initial.map((cost) => ({ cost }));
+      const heap = new Heap(compareCosts);
+      for (const item of items) heap.add(item);
+      for (const cost of changes) heap.replaceFirst(Object.assign(heap.first, { cost }));
+      expect(items.map(() => heap.take())).toEqual(items.toSorted(compareCosts));
+    }),
+  );
+});
+
+it('keeps the order of ties that searches rely on', () => {
+  const heap = new Heap<string>(() => 0);
+  for (const item of 'abcde') heap.add(item);
+  heap.replaceFirst('f');
+  expect(Array.from({ length: 5 }, () => heap.take()).join('')).toBe('fedcb');
 });
 
 it('is empty after clear', () => {

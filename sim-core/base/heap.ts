@@ -1,8 +1,10 @@
-/** A binary min-heap over a total order. */
+/**
+ * A binary min-heap. Equal items leave in an order that follows from the earlier operations.
+ * Searches rely on that order, so a change to the sifting changes what they find.
+ */
 export class Heap<T> {
   private readonly items: T[] = [];
 
-  /** @param compare must not return 0 for two items in the heap, or their order is undefined */
   constructor(private readonly compare: (a: T, b: T) => number) {}
 
   /** The smallest item, or undefined if the heap is empty. */
@@ -36,6 +38,11 @@ export class Heap<T> {
     return first;
   }
 
+  /** Replaces the smallest item, which must exist. The new item may be the old one, changed. */
+  replaceFirst(item: T): void {
+    this.sink(item);
+  }
+
   clear(): void {
     this.items.length = 0;
   }
@@ -54,4 +61,9 @@ export class Heap<T> {
     }
     items[index] = item;
   }
+}
+
+/** Orders items by a cost, which may be infinite. */
+export function compareCosts(a: { readonly cost: number }, b: { readonly cost: number }): number {
+  return a.cost === b.cost ? 0 : a.cost - b.cost;
 }

@@ -8,9 +8,9 @@
  * and a field with many values cannot take it all.
  */
 import { getItem } from '../../base/checked.ts';
+import { compareCosts, Heap } from '../../base/heap.ts';
 import { PairTable } from '../states/pair-table.ts';
 import { combine, MEMORY, type Column, type Features } from './features.ts';
-import { Heap } from './heap.ts';
 import type { Checkpoint, Walk } from './walk.ts';
 
 interface View {
@@ -29,6 +29,8 @@ interface Cell {
   checkpoint: Checkpoint;
   depth: number;
   visits: number;
+  /** The cost by which the heap orders the cell. */
+  cost: number;
 }
 
 /** A state to continue from. */
@@ -70,7 +72,7 @@ export class Corpus {
   private readonly firstHashes = new Map<Column, number | null>();
   /** Indices of cells, by the index of the view and the hash of its value. */
   private readonly indices = new PairTable();
-  private readonly heap = new Heap<Cell>();
+  private readonly heap = new Heap<Cell>(compareCosts);
   /** The state that is being recorded, once a cell needs it. */
   private checkpoint: Checkpoint | undefined;
   private readonly readFields = new Set([MEMORY]);
@@ -110,9 +112,10 @@ export class Corpus {
   pick(): Lead | undefined {
     const { heap } = this;
     for (let cell = heap.first; cell; cell = heap.first) {
-      const isCheapest = this.getCost(cell) <= heap.firstCost * TOLERANCE;
+      const isCheapest = this.getCost(cell) <= cell.cost * TOLERANCE;
       if (isCheapest) cell.visits++;
-      heap.setFirstCost(this.getCost(cell));
+      cell.cost = this.getCost(cell);
+      heap.replaceFirst(cell);
       if (isCheapest) return { checkpoint: cell.checkpoint, messageType: cell.view.messageType };
     }
     return undefined;
@@ -124,10 +127,12 @@ export class Corpus {
     const index = indices.get(view.index, key);
     this.evaluations++;
     if (index < 0) {
-      const cell = { view, checkpoint: (this.checkpoint ??= walk.save()), depth, visits: 0 };
+      const checkpoint = (this.checkpoint ??= walk.save());
+      const cell = { view, checkpoint, depth, visits: 0, cost: Infinity };
       indices.add(view.index, key, cells.push(cell) - 1);
       view.size++;
-      this.heap.add(cell, this.getCost(cell));
+      cell.cost = this.getCost(cell);
+      this.heap.add(cell);
       return;
     }
     const cell = getItem(cells, index);

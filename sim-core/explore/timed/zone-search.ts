@@ -6,6 +6,7 @@
  * The search has no pauses or clock readings, so it only tests a proof of the model checker. To
  * find a violation before its limit, it postpones a state that resembles many earlier ones.
  */
+import { compareCosts, Heap } from '../../base/heap.ts';
 import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
@@ -13,7 +14,6 @@ import { standardStepper } from '../../kernel/stepper.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { Heap } from '../guided/heap.ts';
 import { getLimits } from '../limits.ts';
 import { CallIds } from '../states/call-ids.ts';
 import { Findings, isModelCheckable, type PathResolver } from '../states/findings.ts';
@@ -81,7 +81,8 @@ class ZoneSearch {
   private readonly found = new Map<string, ZoneFinding>();
   /** The number of violations that timed runs have tried, by claim. */
   private readonly attempts = new Map<string, number>();
-  private readonly queue = new Heap<TimedState>();
+  /** An expanded state stays, at an infinite cost. Taking it would reorder the ties. */
+  private readonly queue = new Heap<{ readonly state: TimedState; cost: number }>(compareCosts);
   /** The number of states with each outline. */
   private readonly outlines = new Map<number, number>();
   private readonly pieceHashes = new Map<number, number>();
@@ -116,10 +117,10 @@ class ZoneSearch {
     const { space, next, queue, found } = this;
     space.first(next);
     this.visit(this.schedules.begin(next), null);
-    while (queue.first && queue.firstCost < Infinity && !this.isOver) {
-      const state = queue.first;
-      queue.setFirstCost(Infinity);
-      if (!state.isCovered) this.expand(state);
+    for (let one = queue.first; one && one.cost < Infinity && !this.isOver; one = queue.first) {
+      one.cost = Infinity;
+      queue.replaceFirst(one);
+      if (!one.state.isCovered) this.expand(one.state);
     }
     const { isOver } = this;
     for (const { claim, gap, isUnknown } of this.findings.known) {
@@ -189,7 +190,7 @@ class ZoneSearch {
     const outline = this.toOutline(row);
     const similar = this.outlines.get(outline) ?? 0;
     this.outlines.set(outline, similar + 1);
-    this.queue.add(state, state.depth + similar);
+    this.queue.add({ state, cost: state.depth + similar });
     this.work += WORK.state;
   }
 

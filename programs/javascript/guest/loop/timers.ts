@@ -2,19 +2,28 @@
  * `setTimeout` and `setInterval` in virtual time. A timer has Node's fields, because programs read
  * them, and because they decide what `JSON.stringify` and `structuredClone` do with it.
  */
+import { Heap } from '../../../../sim-core/base/heap.ts';
 import { checkFunction, type Callback } from '../errors.ts';
 import { host } from '../host.ts';
 import { DISPOSE } from '../symbols.ts';
 import { clock } from './clock.ts';
 import { run, runUntilIdle } from './tasks.ts';
-import { TimerHeap } from './timer-heap.ts';
 
 const MAX_MILLIS = 2 ** 31 - 1;
 /** Timers that were set together are this close, even if the program read a clock between them. */
 const SAME_TURN_MICROS = 100;
 const ENTRY = Symbol('entry');
 
-const heap = new TimerHeap<TimersList>();
+/** A timer's place in the heap. A cancelled timer leaves it empty until it reaches the top. */
+interface Slot {
+  readonly deadline: number;
+  /** The order in which the timers were set. */
+  readonly order: number;
+  entry: TimersList | null;
+}
+
+const heap = new Heap<Slot>((a, b) => a.deadline - b.deadline || a.order - b.order);
+let armedCount = 0;
 /** The timers that the program has converted to numbers. */
 const byId = new Map<string, Timeout>();
 let lastId = 0;
@@ -27,8 +36,8 @@ class TimersList {
   readonly _idleNext: Timeout;
   readonly context = host.promises.context;
   deadline = 0;
-  order = 0;
-  position = -1;
+  /** Null unless the timer is pending. */
+  slot: Slot | null = null;
   id = 0;
   isReferenced = true;
 
@@ -75,14 +84,14 @@ export class Timeout {
 
   ref(): this {
     const entry = this[ENTRY];
-    if (!entry.isReferenced && entry.position >= 0) referencedCount++;
+    if (!entry.isReferenced && entry.slot) referencedCount++;
     entry.isReferenced = true;
     return this;
   }
 
   unref(): this {
     const entry = this[ENTRY];
-    if (entry.isReferenced && entry.position >= 0) referencedCount--;
+    if (entry.isReferenced && entry.slot) referencedCount--;
     entry.isReferenced = false;
     return this;
   }
@@ -117,14 +126,14 @@ export function clearTimeout(timer: unknown): void {
 }
 
 export function fireEarliestTimer(): void {
-  const entry = heap.peek();
+  const entry = peek();
   if (entry !== undefined && entry.deadline <= clock.now) fire(entry);
 }
 
 /** Completes Node's phase of timers, which fires all that are due before any immediate. */
 export function fireDueTimers(): void {
   const limit = Math.max(clock.now, lastDeadline + SAME_TURN_MICROS);
-  for (let entry = heap.peek(); entry && entry.deadline <= limit; entry = heap.peek()) {
+  for (let entry = peek(); entry && entry.deadline <= limit; entry = peek()) {
     clock.now = Math.max(clock.now, entry.deadline);
     fire(entry);
     runUntilIdle();
@@ -132,7 +141,7 @@ export function fireDueTimers(): void {
 }
 
 export function getEarliestDeadline(): number | null {
-  return heap.peek()?.deadline ?? null;
+  return peek()?.deadline ?? null;
 }
 
 export function hasReferencedTimer(): boolean {
@@ -165,14 +174,20 @@ function fire(entry: TimersList): void {
   if (timer._repeat && timer._onTimeout) {
     timer._idleTimeout = timer._repeat;
     arm(timer, Math.max(entry.deadline, start + toMicros(timer._repeat)));
-  } else if (entry.position < 0) destroy(timer);
+  } else if (!entry.slot) destroy(timer);
+}
+
+function peek(): TimersList | undefined {
+  while (heap.first?.entry === null) heap.take();
+  return heap.first?.entry;
 }
 
 function arm(timer: Timeout, deadline: number): TimersList {
   const entry = timer[ENTRY];
   disarm(timer);
   entry.deadline = deadline;
-  heap.add(entry);
+  entry.slot = { deadline, order: armedCount++, entry };
+  heap.add(entry.slot);
   if (entry.isReferenced) referencedCount++;
   timer._idlePrev = timer._idleNext = entry;
   timer._idleStart = Math.floor((clock.now - clock.startedAt) / 1000);
@@ -182,8 +197,9 @@ function arm(timer: Timeout, deadline: number): TimersList {
 
 function disarm(timer: Timeout): void {
   const entry = timer[ENTRY];
-  if (entry.position < 0) return;
-  heap.remove(entry);
+  if (!entry.slot) return;
+  entry.slot.entry = null;
+  entry.slot = null;
   if (entry.isReferenced) referencedCount--;
   timer._idlePrev = timer._idleNext = null;
 }
