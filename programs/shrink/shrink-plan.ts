@@ -4,6 +4,7 @@
  * it. A trial counts only if it fails in the same way. The budget counts steps, so the result does
  * not depend on the machine.
  */
+import { proposeRemovals } from '../../sim-core/base/delta-debugging.ts';
 import { count } from '../../sim-core/base/format.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
@@ -122,12 +123,10 @@ class Shrinker {
   }
 
   private *removeItems(field: 'faults' | 'requests'): Work<void> {
-    for (let size = this.plan[field].length; size >= 1; size = size === 3 ? 2 : size >> 1) {
-      for (let end = this.plan[field].length; end > 0 && this.budget > 0; end -= size) {
-        const items: readonly object[] = this.plan[field];
-        const kept = items.filter((_, index) => index < end - size || index >= end);
-        if (kept.length < items.length) yield* this.attempt({ ...this.plan, [field]: kept });
-      }
+    const order = { largest: this.plan[field].length, triesPairs: true };
+    for (const range of proposeRemovals(() => this.plan[field].length, order)) {
+      if (this.budget <= 0) return;
+      yield* this.attempt({ ...this.plan, [field]: this.plan[field].toSpliced(...range) });
     }
   }
 

@@ -11,6 +11,7 @@
  * are therefore tried with other seeds too. Messages and timers get other numbers, so they are
  * matched by kind.
  */
+import { proposeRemovals } from '../../base/delta-debugging.ts';
 import type { Micros } from '../../base/time.ts';
 import { isFlightEdit, messageKey } from '../../spec/spec.ts';
 import type { Intervention, RunSpec, TimedAction } from '../../spec/spec.ts';
@@ -109,17 +110,12 @@ export class ActionShrinker {
     }
   }
 
-  /** Works backwards, because a late action changes less of what follows. */
   private *removeRanges(): Generator<void> {
-    for (let size = (this.best.actions.length + 1) >> 1; size >= 1; size >>= 1) {
-      for (let end = this.best.actions.length; end > 0;) {
-        const plan = this.best;
-        const from = Math.max(0, end - size);
-        const sooner = { ...plan, actions: plan.actions.toSpliced(from, end - from) };
-        if (!(yield* this.attempt(sooner)))
-          yield* this.attempt(omitActions(plan, (index) => from <= index && index < end));
-        end = Math.min(from, this.best.actions.length);
-      }
+    const largest = (this.best.actions.length + 1) >> 1;
+    for (const [from, count] of proposeRemovals(() => this.best.actions.length, { largest })) {
+      const plan = this.best;
+      if (!(yield* this.attempt({ ...plan, actions: plan.actions.toSpliced(from, count) })))
+        yield* this.attempt(omitActions(plan, (index) => from <= index && index < from + count));
     }
   }
 

@@ -7,6 +7,7 @@
  * A fault that the original run repairs is also repaired in the short run. A lack of progress
  * behind a partition that never heals would be a different failure.
  */
+import { proposeRemovals } from '../../base/delta-debugging.ts';
 import { withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { RunResult } from '../../run/run.ts';
 import { isPerturbed } from '../../run/steps.ts';
@@ -42,14 +43,12 @@ export class FaultShrinker {
     let faults = listFaults(trace);
     for (let before = Infinity; faults.length < before;) {
       before = faults.length;
-      for (let size = before; size >= 1; size = size > 2 ? Math.max(2, size >> 1) : size - 1) {
-        // Small ranges may start anywhere, because a fault and its repair are often adjacent.
-        const stride = size > 2 ? size : 1;
-        for (let end = faults.length; end >= size; end = Math.min(end - stride, faults.length)) {
-          const rest = faults.toSpliced(end - size, size);
-          if (this.attempt(rest, unrepaired)) faults = rest;
-          yield;
-        }
+      // A fault and its repair are often adjacent.
+      const order = { largest: before, triesPairs: true, slides: true };
+      for (const range of proposeRemovals(() => faults.length, order)) {
+        const rest = faults.toSpliced(...range);
+        if (this.attempt(rest, unrepaired)) faults = rest;
+        yield;
       }
     }
   }

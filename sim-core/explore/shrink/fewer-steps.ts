@@ -7,9 +7,9 @@
  *     drop         explicit times and delivery outcomes
  *     repeat until nothing more can be removed, then group each node's steps
  *
- * Removing ever smaller ranges is delta debugging (Zeller and Hildebrandt, 2002). The remaining
- * steps are matched by kind, as in DEMi (Scott et al., NSDI 2016).
+ * The remaining steps are matched by kind, as in DEMi (Scott et al., NSDI 2016).
  */
+import { proposeRemovals } from '../../base/delta-debugging.ts';
 import { getActionKind } from '../../kernel/follow-steps.ts';
 import { isCommandStep } from '../../lesson/live.ts';
 import { isStart } from '../../run/steps.ts';
@@ -95,13 +95,10 @@ export class StepShrinker {
     }
   }
 
-  /** Works backwards, because late steps have more dependencies and fewer dependants. */
   private *removeRanges(): Generator<void> {
-    for (let size = this.pieces.length >> 1; size >= 1; size >>= 1) {
-      for (let end = this.pieces.length; end > 0; end = Math.min(end - size, this.pieces.length)) {
-        const from = Math.max(0, end - size);
-        if (yield* this.attempt(this.pieces.toSpliced(from, end - from))) yield* this.truncate();
-      }
+    const largest = this.pieces.length >> 1;
+    for (const range of proposeRemovals(() => this.pieces.length, { largest })) {
+      if (yield* this.attempt(this.pieces.toSpliced(...range))) yield* this.truncate();
     }
   }
 

@@ -3,6 +3,7 @@
  * candidates are paths in the search's own state space. Their steps are therefore mostly memoized,
  * they respect the search's budgets, and a violation in a terminal state stays in a terminal state.
  */
+import { proposeRemovals } from '../../base/delta-debugging.ts';
 import type { MoveTraits } from './move-traits.ts';
 import type { PathMove, SearchPath } from './path.ts';
 
@@ -48,11 +49,9 @@ export function shorten(task: ShorteningTask, moves: readonly PathMove[]): reado
       if (delivery)
         attempt([...best.slice(0, index), delivery, ...best.slice(index + 1)], best.length);
     }
-    for (let size = best.length >> 1; size > 0; size >>= 1) {
-      for (let from = 0; from < best.length;) {
-        if (!attempt(best.toSpliced(from, size))) from += size;
-      }
-    }
+    const order = { largest: best.length >> 1, isForwards: true };
+    for (const range of proposeRemovals(() => best.length, order))
+      attempt(best.toSpliced(...range));
   }
   return best;
 }

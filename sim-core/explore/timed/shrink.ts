@@ -3,6 +3,7 @@
  * instead. The highest draw postpones an event or prevents a fault, and the lowest one brings the
  * violation forward. At last, the draws that do not matter return to the seed.
  */
+import { proposeRemovals } from '../../base/delta-debugging.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
@@ -68,12 +69,11 @@ export class TimedShrinker {
 
   private *returnDraws(): Generator<void> {
     const listChosen = () => this.draws.filter(({ isChosen }) => isChosen).map(({ draw }) => draw);
-    for (let size = listChosen().length; size >= 1; size >>= 1) {
-      for (let from = 0; from < listChosen().length && this.spent < this.budget; yield) {
-        const before = listChosen();
-        this.attempt(withDraws(this.best, before.toSpliced(from, size)), 0);
-        if (listChosen().length >= before.length) from += size;
-      }
+    const order = { largest: listChosen().length, isForwards: true };
+    for (const range of proposeRemovals(() => listChosen().length, order)) {
+      if (this.spent >= this.budget) return;
+      this.attempt(withDraws(this.best, listChosen().toSpliced(...range)), 0);
+      yield;
     }
   }
 
