@@ -20,9 +20,9 @@ import {
   describeFault,
   describeIntervention,
   describeTimer,
-  stateFault,
   stateIntervention,
 } from './describe-fault.ts';
+import { stateFault } from '../trace/faults/descriptors.ts';
 
 const message = { from: 'A', to: 'server', type: 'put', n: 0, copy: 0 };
 const timer = { node: 'S2', part: 'raft', timer: 'electionTimeout', key: '', n: 0 };
@@ -161,7 +161,9 @@ test('names a timer, with a number if it was set before', () => {
 
 test.each(['server', 'a', 'messages'])('capitalises a description, but not the node %s', (node) => {
   expect(stateFault({ type: 'crash', node })).toBe(`${node} crashes`);
-  expect(stateFault(makePartition({ type: 'isolate', node }))).toBe(`A partition around ${node}`);
+  expect(stateFault(makePartition({ type: 'isolate', node }))).toBe(
+    `A partition separates ${node} from all other nodes`,
+  );
   expect(stateFault({ type: 'clog', from: node })).toBe(`Messages from ${node} are held`);
   const timer = { node, part: 'main', timer: 'retry', n: 0 };
   const edits = [
@@ -177,7 +179,9 @@ test.each(['server', 'a', 'messages'])('capitalises a description, but not the n
 });
 
 test('capitalises a placeholder', () => {
-  expect(stateFault({ type: 'crash', node: THAT_NODE })).toBe('That node crashes');
+  expect(
+    stateIntervention({ do: 'fault', at: 0, fault: { type: 'crash', node: THAT_NODE } }),
+  ).toMatch(/^That node crashes/);
 });
 
 function makePartition(partition: Extract<Fault, { type: 'partition' }>['wall']): Fault {

@@ -11,7 +11,8 @@ import type { ScriptedFault } from '../kernel/script.ts';
 import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../network/faults.ts';
 import { describeMessage } from '../network/interventions.ts';
 import { interventionKey, type NotApplied } from '../spec/intervention-key.ts';
-import { getDescriptor } from '../trace/faults/descriptors.ts';
+import { getDescriptor, wordFault } from '../trace/faults/descriptors.ts';
+import { MESSAGE_VERBS } from '../trace/faults/message-faults.ts';
 import { describeNode, describeUnsynced, joinNodes } from '../trace/faults/phrases.ts';
 import type { DisplayNames } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
@@ -20,7 +21,7 @@ import { formatRatio } from '../network/describe-rule.ts';
 
 /** "S1 crashes", "a partition between {S1, S2} and {S3, S4, S5}" */
 export function describeFault(fault: Fault): string {
-  return getDescriptor(fault).describe(fault);
+  return getDescriptor(fault).name?.(fault) ?? wordFault(fault);
 }
 
 /** "drop put 1 from A to server", "S1 crashes at 400 ms" */
@@ -32,23 +33,22 @@ export function describeIntervention(
   switch (one.do) {
     case 'drop':
     case 'duplicate':
-      return `${one.do} ${nameMessage(one)}`;
+      return `${MESSAGE_VERBS[one.do].present} ${nameMessage(one)}`;
     case 'delay':
-      return `delay ${nameMessage(one)} by ${formatTime(one.by)}`;
+      return `${MESSAGE_VERBS.delay.present} ${nameMessage(one)} by ${formatTime(one.by)}`;
     case 'deliver':
+    case 'dropAt':
     case 'hold':
     case 'release':
-      return `${one.do} ${nameMessage(one)} at ${formatTime(one.at)}`;
-    case 'dropAt':
-      return `drop ${nameMessage(one)} at ${formatTime(one.at)}`;
+      return `${MESSAGE_VERBS[one.do].present} ${nameMessage(one)} at ${formatTime(one.at)}`;
     case 'command':
       return describeScripted({ at: one.at, fault: toCommandFault(one) });
     case 'last':
       return `deliver ${nameMessage(one)} last`;
     case 'loseReplies':
       return (
-        `drop every reply${one.to === undefined ? '' : ` to ${one.to}`} ` +
-        `${describeInterval(one)}`
+        `${MESSAGE_VERBS[one.do].present} every reply` +
+        `${one.to === undefined ? '' : ` to ${one.to}`} ${describeInterval(one)}`
       );
     case 'hurry':
       return `${describeTimer(one, words)} fires at ${formatTime(one.at)}`;
@@ -80,7 +80,7 @@ export function describeScripted(scripted: ScriptedFault): string {
   if ('crashAfter' in scripted) {
     const { node, part, effect, n } = scripted.crashAfter;
     const when = `just after effect “${effect}” ${n + 1} of its ${part}`;
-    return `${node} crashes ${when}${describeUnsynced(scripted.unsynced)}`;
+    return `${wordFault({ type: 'crash', node })} ${when}${describeUnsynced(scripted.unsynced)}`;
   }
   const { when, fault, after = 0, chance, times = 1 } = scripted;
   const later = after === 0 ? 'at' : `${formatTime(after)} after`;
@@ -94,11 +94,6 @@ export function describeScripted(scripted: ScriptedFault): string {
  */
 export function describeTimer({ node, timer, n }: TimerName, words?: DisplayNames): string {
   return `${describeNode(node)}’s ${displayTimer(timer, words)}${n === 0 ? '' : ` ${n + 1}`}`;
-}
-
-/** Describes a fault at the start of a sentence: "All partitions heal", but "server crashes". */
-export function stateFault(fault: Fault): string {
-  return startSentence(describeFault(fault), findFaultSubject(fault));
 }
 
 /** Describes an intervention at the start of a sentence. */

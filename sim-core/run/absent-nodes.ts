@@ -9,7 +9,7 @@ import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 import { holds, type Claim, type Monitor, type Verdict } from '../checkers/claim.ts';
 import { isJudgedAtEnd } from '../checkers/memory.ts';
-import { isLeftOpen, type TraceEvent } from '../kernel/event.ts';
+import { isHoldReason, isLeftOpen, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import type { SystemView } from '../kernel/system-view.ts';
 import type { Cluster } from '../lesson/scenario.ts';
@@ -40,7 +40,7 @@ export function excuseAbsentNodes(
   const faults = listLastingFaults(spec);
   const lasting = faults.map(({ type }) => type);
   const suspects = claims.filter((claim, index) => {
-    const mayCutOff = lasting.includes('partition') || lasting.includes('clog');
+    const mayCutOff = lasting.some(isHoldReason);
     const mayApply = lasting.includes('pause') || (mayCutOff && claim.coordinator !== undefined);
     return mayApply && verdicts[index]?.outcome === 'violated' && isJudgedAtEnd(claim);
   });
@@ -84,7 +84,7 @@ function listLastingFaults({ interventions }: RunSpec): readonly Fault[] {
 }
 
 function omitOutages(run: JudgedRun, lasting: readonly Fault[]): RunSpec {
-  const outages = lasting.filter(({ type }) => ['pause', 'partition', 'clog'].includes(type));
+  const outages = lasting.filter(({ type }) => type === 'pause' || isHoldReason(type));
   const interventions = listEffectiveEdits(run).filter((one) => {
     return !('fault' in one && outages.includes(one.fault));
   });

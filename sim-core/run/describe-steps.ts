@@ -8,8 +8,8 @@
  */
 import { assert } from '../base/assert.ts';
 import { getFields } from '../base/fields.ts';
-import { capitalise, formatList, mergeVerbs } from '../base/format.ts';
-import { readCrash, type EventKind, type FactName, isLeftOpen } from '../trace/event.ts';
+import { formatList, mergeVerbs } from '../base/format.ts';
+import { type EventKind, type FactName, isLeftOpen } from '../trace/event.ts';
 import type { Names } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
 import { isHeldInput } from '../trace/held-inputs.ts';
@@ -19,8 +19,7 @@ import type { Scenario } from '../lesson/scenario.ts';
 import { extractSteps, type TraceStep } from './extract-steps.ts';
 import { describeUserActions } from './describe-user-step.ts';
 import { describeUserTimeout } from '../trace/user-events.ts';
-import { stateFault } from '../lesson/describe-fault.ts';
-import { describePartition } from '../trace/faults/phrases.ts';
+import { stateFault, wordCrash } from '../trace/faults/descriptors.ts';
 import { getActor, phraseFact, type FactPhrase } from '../trace/words/facts.ts';
 import {
   describeHeldTimer,
@@ -86,9 +85,8 @@ function describeStep(
 ): string {
   if ('fault' in step) {
     const { fault } = step;
-    if (fault.type === 'partition') return capitalise(describePartition(fault.wall, 'starts'));
-    const isDefaultCrash = fault.type === 'crash' && fault.unsynced === 'lost';
-    return stateFault(isDefaultCrash ? { type: 'crash', node: fault.node } : fault);
+    // A crash loses unsynced writes by default.
+    return stateFault(fault, { isBrief: fault.type === 'crash' && fault.unsynced === 'lost' });
   }
   const first = trace.event(event);
   const node = getActor(first);
@@ -146,7 +144,7 @@ export function describeCause(trace: Trace, event: DisplayEvent): string {
     case 'linkUp':
       return `${node} and ${peer} reconnect`;
     case 'restart':
-      return `${node} restarts`;
+      return stateFault({ type: 'restart', node });
     default:
       return `${node} finishes processing ${trace.data.guide?.words?.messages?.[type] || type}`;
   }
@@ -223,7 +221,7 @@ function phraseAction(trace: Trace, event: DisplayEvent): Action {
   const actor = getActor(event);
   switch (kind) {
     case 'crash':
-      return { actor, action: readCrash(data).exit === undefined ? 'crashes' : 'exits' };
+      return { actor, action: wordCrash(data) };
     case 'end':
       return { actor, action: `${why === 'ok' ? 'completes' : 'abandons'} its ${type}` };
     case 'begin':

@@ -9,6 +9,7 @@ import { formatList } from '../base/format.ts';
 import { canonical, type Json } from '../base/json.ts';
 import { formatData } from '../base/packed.ts';
 import { CLASS, formatKey, isAtomic, listOwnFields, MAP, SET, shorten } from '../base/packed.ts';
+import { wordCrash } from '../trace/faults/descriptors.ts';
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
 import { describeSkipped, findTimedActor, formatUserCall } from '../trace/user-events.ts';
 import { listMailbox, listRequests } from '../trace/user-script.ts';
@@ -35,7 +36,7 @@ export function describeUserActions(
   const all = events.flatMap((event) => describeAction(trace, event, first, events));
   const actions = all.length > MAX_ACTIONS ? [...all.slice(0, MAX_ACTIONS - 1), 'more'] : all;
   const hasCrashed = crash !== undefined && !('exit' in getFields(crash.data));
-  const ending = hasCrashed ? [`crashes${describeSkipped(crash.data)}`] : [];
+  const ending = hasCrashed ? [`${wordCrash(crash.data)}${describeSkipped(crash.data)}`] : [];
   const clauses = [...(actions.length > 0 ? [formatList(actions)] : []), ...ending];
   if (clauses.length > 0) return `${first.node} ${clauses.join(', then ')}`;
   const isHandled = events.some(({ kind }) => kind === 'step');

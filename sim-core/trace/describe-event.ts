@@ -3,13 +3,13 @@ import { getFields } from '../base/fields.ts';
 import { formatTime } from '../base/time.ts';
 import { findDifferingFields, type Difference } from './difference.ts';
 import type { TraceEvent } from './event.ts';
-import { FAULT_EVENTS, type ByOtherKind } from './faults/descriptors.ts';
+import { summariseFault, type ByOtherKind } from './faults/descriptors.ts';
 import { isFaultEvent } from './faults/event-kinds.ts';
 
 export function describeWithoutTime(event: TraceEvent): string {
   const { kind } = event;
-  const describe = isFaultEvent(kind) ? FAULT_EVENTS[kind].summarise : DESCRIBERS[kind];
-  return `${describe(event)}${describeData(event)}`;
+  const clause = isFaultEvent(kind) ? summariseFault(kind, event) : DESCRIBERS[kind](event);
+  return `${clause}${describeData(event)}`;
 }
 
 /**

@@ -6,7 +6,9 @@ import type { Json } from '../../../sim-core/base/json.ts';
 import { formatData } from '../../../sim-core/base/packed.ts';
 import {
   FAULT_EVENTS,
-  readFault,
+  summariseFault,
+  wordCrash,
+  wordFault,
   type ByOtherKind,
 } from '../../../sim-core/trace/faults/descriptors.ts';
 import { isFaultEvent } from '../../../sim-core/trace/faults/event-kinds.ts';
@@ -98,9 +100,8 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   start: ({ node }) => `${node} starts`,
   crash: ({ node, data }) => `${node} ${describeCrash(data)}`,
   restart: (event) => {
-    const fault = readFault(event);
-    const isEmpty = fault?.type === 'restart' && fault.disk === 'empty';
-    return `${event.node} restarts with ${isEmpty ? 'an empty disk' : 'its disk intact'}`;
+    const fault = FAULT_EVENTS.restart.toFault(event);
+    return `${wordFault(fault)}${'disk' in fault ? '' : ' with its disk intact'}`;
   },
   take: (event, trace) => `${describePart(event)} starts processing ${nameInput(event, trace)}`,
   step: (event, trace) => `${describePart(event)} handles ${nameInput(event, trace)}`,
@@ -151,7 +152,7 @@ const USER_SENTENCES: Sentences = {
   crash: ({ node, data }) =>
     readCrash(data).exit !== undefined
       ? `${node} stops after its error`
-      : `${node} crashes${describeSkipped(data)}`,
+      : `${node} ${wordCrash(data)}${describeSkipped(data)}`,
   timerFired: describeUserTimeout,
   synced: ({ node }) => `${node}’s write is synced to disk`,
 };
@@ -169,15 +170,15 @@ function describeRoute(event: DisplayEvent, trace: Trace): string {
 /** Describes a crash: its cause, its position in the step, and any torn write. */
 function describeCrash(data: Json): string {
   const { after, exit, unsynced } = readCrash(data);
-  if (exit !== undefined) return `exits with code ${exit}`;
+  if (exit !== undefined) return `${wordCrash(data)} with code ${exit}`;
   const where = after ? ` just after the ${after.effect} of its ${after.part}` : '';
-  return `crashes${where}${unsynced === 'torn' ? ', in the middle of a write' : ''}`;
+  return `${wordCrash(data)}${where}${unsynced === 'torn' ? ', in the middle of a write' : ''}`;
 }
 
 function describeFaultEvent(event: TraceEvent): string {
   assert(isFaultEvent(event.kind), 'every other kind of event has a sentence');
-  const { summarise, toFault } = FAULT_EVENTS[event.kind];
-  return event.data === null ? summarise(event) : describeFault(toFault(event));
+  if (event.data === null) return summariseFault(event.kind, event);
+  return describeFault(FAULT_EVENTS[event.kind].toFault(event));
 }
 
 function describePartitionEvent(event: TraceEvent, verb: 'starts' | 'heals'): string {

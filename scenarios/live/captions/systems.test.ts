@@ -303,7 +303,7 @@ describe('the ring', () => {
     ['no-resend', 'add D, 280, crash A, 150', 'waits for A, which is down', 'drops a member'],
     ['correct', 'pause Deputy, 300', 'Deputy is paused', 'the standby'],
     ['correct', 'timeout D', 'D’s “lease” timer', 'a spare'],
-    ['correct', 'isolate D', 'cuts D off', 'a spare'],
+    ['correct', 'isolate D', 'separates D', 'a spare'],
     ['correct', 'add D, 340, timeout B', 'B’s “lease” timer', 'already stopped'],
     ['correct', 'add D, 100', 'X learnt that Record had accepted', 'wanted members'],
     ['correct', 'remove B; crash A, 290', 'began a resize', 'waits for A, which is down'],

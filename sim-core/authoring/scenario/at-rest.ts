@@ -1,18 +1,9 @@
 /** Runs that come to rest without a fault. Only the protocol can explain what waits in them. */
 import type { RunEnd } from '../../checkers/claim.ts';
 import type { Predicate } from '../../checkers/predicate.ts';
-import type { EventKind, NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
+import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
+import { INTERRUPTIONS } from '../../trace/faults/descriptors.ts';
 import { isTraitor } from '../program/program.ts';
-
-const FAULTS: ReadonlySet<EventKind> = new Set([
-  'crash',
-  'lose',
-  'duplicate',
-  'partition',
-  'pause',
-  'clog',
-  'linkDown',
-]);
 
 /** The part of a monitor that follows the nodes and the faults of a run. */
 export class RestWatcher {
@@ -30,7 +21,8 @@ export class RestWatcher {
 
   /** A declared skew or drift is set at time 0. A later change of a clock is a fault. */
   see({ kind, at }: TraceEvent): void {
-    this.hasFault ||= FAULTS.has(kind) || (kind === 'clock' && at > 0);
+    const isHarm = INTERRUPTIONS.has(kind) || kind === 'lose' || kind === 'duplicate';
+    this.hasFault ||= isHarm || (kind === 'clock' && at > 0);
   }
 
   seeSystem(system: SystemView): void {

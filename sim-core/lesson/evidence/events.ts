@@ -1,7 +1,7 @@
 /** Evidence from single events, their order, and the fates of messages and calls. */
 import { getFields } from '../../base/fields.ts';
 import { formatRoundedTime, type Micros } from '../../base/time.ts';
-import { isLeftOpen, type TraceEvent } from '../../kernel/event.ts';
+import { isHoldReason, isLeftOpen, type TraceEvent } from '../../kernel/event.ts';
 import { matchesFields, type Pattern } from '../../kernel/pattern.ts';
 import type { EvidenceFinder, FaultyRun, ObservedRun } from './faulty-run.ts';
 
@@ -91,7 +91,7 @@ export function findLateMessage(limit: Micros): EvidenceFinder {
     const ends = run.events.at(-1)?.at ?? 0;
     const lost = new Set(
       run.events.flatMap((event) => {
-        return event.kind === 'lose' || event.why === 'partition' || event.why === 'clog'
+        return event.kind === 'lose' || isHoldReason(event.why)
           ? (findSend(run.events, event) ?? [])
           : [];
       }),

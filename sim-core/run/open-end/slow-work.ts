@@ -9,6 +9,7 @@ import type { PendingAction } from '../../kernel/perform.ts';
 import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
 import type { EventKind, TraceEvent } from '../../trace/event.ts';
+import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import { Rhythms } from './rhythms.ts';
 
 /** The earlier settings of one node's timer, under any key. */
@@ -55,19 +56,8 @@ export const LONG_PAUSE = 8 * 365 * DAY;
 /** A timer is far if each of its rounds takes this many events. */
 const FAR_EVENTS = 10_000;
 
-const DISTURBANCES: ReadonlySet<EventKind> = new Set([
-  'crash',
-  'restart',
-  'pause',
-  'resume',
-  'partition',
-  'heal',
-  'clog',
-  'unclog',
-  'weather',
-  'clock',
-  'command',
-]);
+/** The faults that are no disturbance. */
+const MILD_FAULTS: ReadonlySet<EventKind> = new Set(['linkDown', 'slowSync', 'liveness']);
 
 export class SlowWork {
   /** The time of the last fault, repair or command, or of the last slow timer. */
@@ -110,7 +100,7 @@ export class SlowWork {
     } else if (kind === 'deliver' || kind === 'lose') {
       this.arrivals.set(type, (this.arrivals.get(type) ?? 0) + 1);
       if (kind === 'lose') this.firstLossAt ??= at;
-    } else if (DISTURBANCES.has(kind)) {
+    } else if (isFaultEvent(kind) && !MILD_FAULTS.has(kind)) {
       this.disturbedAt = this.faultAt = at;
       this.faultEvent = index;
     }

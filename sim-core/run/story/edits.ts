@@ -6,6 +6,7 @@ import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../../network/
 import type { MessageName } from '../../network/interventions.ts';
 import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
+import { MESSAGE_VERBS } from '../../trace/faults/message-faults.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { toBeat, toClause, type LocatedBeat, type Wording } from './beat.ts';
 import { describeRoute, describeEvent } from './event-sentences.ts';
@@ -228,28 +229,28 @@ function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent)
   switch (edit.do) {
     case 'drop':
     case 'dropAt':
-      return say('drop', broken);
+      return say(MESSAGE_VERBS[edit.do].present, broken);
+    case 'duplicate':
     case 'hold':
     case 'release':
-      return say(edit.do);
+      return say(MESSAGE_VERBS[edit.do].present);
     case 'delay':
-      return say('delay', ` by ${formatRoundedTime(edit.by)}`);
-    case 'duplicate':
-      return say('duplicate');
+      return say(MESSAGE_VERBS.delay.present, ` by ${formatRoundedTime(edit.by)}`);
     case 'deliver':
       return event.kind === 'lose'
         ? say('hurry', ', but it is lost')
-        : say('deliver', ` at ${formatRoundedTime(edit.at)}`);
+        : say(MESSAGE_VERBS.deliver.present, ` at ${formatRoundedTime(edit.at)}`);
     case 'last':
       return event.kind === 'delay'
         ? say('hold', ` behind the messages that are already on their way to ${send.peer}`)
         : say('reorder', ', which does not delay it');
     case 'loseReplies': {
+      const verb = MESSAGE_VERBS[edit.do].present;
       const until = formatRoundedTime(edit.until);
       const replies = `every reply${edit.to === undefined ? '' : ` to ${edit.to}`}`;
       return {
-        sentence: `You drop ${replies} until ${until}, first ${message}${broken}`,
-        label: 'You drop the replies',
+        sentence: `You ${verb} ${replies} until ${until}, first ${message}${broken}`,
+        label: `You ${verb} the replies`,
       };
     }
   }

@@ -2,9 +2,10 @@
  * The scenario's faults in an edited run. A story tells the fault that an edit repairs,
  * the repair that undoes an edit, and the end of any fault that is over before the last step.
  */
-import { formatList } from '../../base/format.ts';
+import { capitalise, formatList } from '../../base/format.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import { readCrash } from '../../trace/event.ts';
+import { wordCrash } from '../../trace/faults/descriptors.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { nameMessage } from '../../trace/words/messages.ts';
 import { toBeat, toClause, type LocatedBeat } from './beat.ts';
@@ -73,10 +74,11 @@ export function tellNewExit({ trace, unedited }: Comparison): LocatedBeat | null
   const [first] = exits;
   if (!first) return null;
   const others = [...new Set(exits.map(({ node }) => node))].slice(1);
+  const verb = wordCrash(first.data);
   const rest =
-    others.length > 0 ? `; ${formatList(others)} ${others.length > 1 ? 'exit' : 'exits'} too` : '';
-  const sentence = `${first.node} exits${explainExit(trace, first)}${rest}`;
-  return toBeat(first.index, { sentence, label: 'Exits' });
+    others.length > 0 ? `; ${formatList(others)} ${others.length > 1 ? 'exit' : verb} too` : '';
+  const sentence = `${first.node} ${verb}${explainExit(trace, first)}${rest}`;
+  return toBeat(first.index, { sentence, label: capitalise(verb) });
 }
 
 function explainExit(trace: Trace, { index }: DisplayEvent): string {

@@ -1,51 +1,47 @@
 /** Sentences for faults: "You crash S1" for the user's, and "S1 crashes" for the scenario's. */
 import { getFields } from '../../base/fields.ts';
 import { capitalise } from '../../base/format.ts';
-import { describeFault, stateFault } from '../../lesson/describe-fault.ts';
 import type { Fault } from '../../network/faults.ts';
-import { readCrash, type TraceEvent } from '../../trace/event.ts';
-import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
+import type { TraceEvent } from '../../trace/event.ts';
+import { getDescriptor, readFault, stateFault, wordCrash } from '../../trace/faults/descriptors.ts';
 import { describeSeparation } from '../../trace/faults/phrases.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { describeSkipped } from '../../trace/user-events.ts';
-import { toWording, type Wording } from './beat.ts';
+import type { Wording } from './beat.ts';
 import { getTermName } from '../../trace/words/term.ts';
 
 /** Returns null if the event is not a fault. */
 export function describeFaultEvent(trace: Trace, event: TraceEvent): Wording | null {
-  const fault = readFault(event);
+  const { fault, others } = mergeCuts(trace, event);
   if (!fault) return null;
   if (fault.type === 'crash') {
-    const verb = readCrash(event.data).exit === undefined ? 'crashes' : 'exits';
     const role = describeRole(trace, event);
+    const verb = wordCrash(event.data);
     const sentence = `${event.node}${role && `${role},`} ${verb}${describeSkipped(event.data)}`;
-    return { ...toWording(event.node, verb), sentence };
+    return { sentence, label: capitalise(verb) };
   }
-  if (fault.type === 'partition') {
-    const sides = describeCuts(trace, event);
-    const sentence = sides ? `a partition separates ${sides}` : `${describeFault(fault)} starts`;
-    return { sentence: capitalise(sentence), label: 'Partition' };
-  }
-  const told = getDescriptor(fault).tell?.(fault);
-  const sentence = told?.sentence ?? stateFault(fault);
-  return { sentence, label: told?.label ?? sentence };
+  const sentence = `${stateFault(fault)}${others}`;
+  return { sentence, label: getDescriptor(fault).getLabel?.(fault) ?? sentence };
 }
 
 /** "The lesson restarts S3", for a story in which the user injects faults too. */
 export function describeScriptedFault(trace: Trace, event: TraceEvent, author: string): string {
-  const sides = event.kind === 'partition' ? describeCuts(trace, event) : null;
-  const action = sides ? `separate ${sides}` : phraseFault(trace, event, null).sentence;
+  const { fault, others } = mergeCuts(trace, event);
+  const action = `${phraseFault(trace, event, fault).sentence}${others}`;
   const conjugated = action.replace(/^\w+/, (verb) => `${verb}${verb.endsWith('sh') ? 'es' : 's'}`);
   return `The ${author} ${conjugated}`;
 }
 
-/** Returns the sides of all partitions that start now, or null unless each has two. */
-function describeCuts(trace: Trace, event: TraceEvent): string | null {
-  const cuts = listSimultaneous(trace, event).map((one) => {
-    const fault = readFault(one);
-    return fault?.type === 'partition' ? describeSeparation(fault.wall) : null;
-  });
-  return cuts.includes(null) ? null : cuts.join(', and ');
+/**
+ * Merges the partitions that start now, if each has two sides. Returns the first one, and the sides
+ * of the others as the rest of its sentence. Any other fault stands alone.
+ */
+function mergeCuts(trace: Trace, event: TraceEvent): { fault: Fault | null; others: string } {
+  const faults = event.kind === 'partition' ? listSimultaneous(trace, event).map(readFault) : [];
+  const cuts = faults.map((one) => one?.type === 'partition' && describeSeparation(one.wall));
+  const [fault] = faults;
+  if (!fault || !cuts.every(Boolean)) return { fault: readFault(event), others: '' };
+  return { fault, others: ['', ...cuts.slice(1)].join(', and ') };
 }
 
 /** Returns the event, with the adjacent events of its kind at the same time. */
@@ -59,19 +55,19 @@ function listSimultaneous(trace: Trace, { index, kind, at }: TraceEvent): TraceE
   return events;
 }
 
-export function describeFaultEdit(trace: Trace, event: TraceEvent, asked: Fault | null): Wording {
-  const { sentence, label } = phraseFault(trace, event, asked);
-  return { sentence: `You ${sentence}`, label: `You ${label}` };
-}
-
 /**
  * Reads the fault from its event where possible, because the edit may have a placeholder for a node
  * or a partition that is drawn at random.
  */
-function phraseFault(trace: Trace, event: TraceEvent, asked: Fault | null): Wording {
+export function describeFaultEdit(trace: Trace, event: TraceEvent, asked: Fault | null): Wording {
   const recorded = readFault(event);
   const isRecorded = asked === null || asked.type === recorded?.type;
-  const fault = (isRecorded ? recorded : asked) ?? { type: 'crash', node: event.node };
+  const { sentence, label } = phraseFault(trace, event, isRecorded ? recorded : asked);
+  return { sentence: `You ${sentence}`, label: `You ${label}` };
+}
+
+function phraseFault(trace: Trace, event: TraceEvent, known: Fault | null): Wording {
+  const fault = known ?? { type: 'crash', node: event.node };
   const { action, details = '', label, namesRole } = getDescriptor(fault).describeAction(fault);
   const role = namesRole ? describeRole(trace, event) : '';
   return { sentence: `${action}${role}${details}`, label: label ?? action };

@@ -6,22 +6,32 @@ import type { Micros } from '../../base/time.ts';
 import type { EventKind, TraceEvent } from '../../kernel/event.ts';
 import type { Fault, FaultOfType } from '../../network/faults.ts';
 import type { Harm } from './harm.ts';
+import type { Voice } from './phrases.ts';
 
 export type FaultDescriptors = {
   readonly [Type in Fault['type']]: FaultDescriptor<FaultOfType<Type>>;
 };
 
 export interface FaultDescriptor<Own extends Fault = Fault> {
-  /** "S1 crashes", without an initial capital or a full stop. */
-  describe(fault: Own): string;
+  /**
+   * The fault's sentence in stories, captions and steps: "S1 crashes". It has no initial capital
+   * and no full stop.
+   */
+  describe(fault: Own, voice: Voice): string;
+  /** Replaces the sentence in a list of faults: "a partition around S1". */
+  name?(fault: Own): string;
+  /** What the fault means, for the second line of a live caption. */
+  explain?(fault: Own, voice: Voice): string;
+  /** A story's short label, if the sentence is too long for one. */
+  getLabel?(fault: Own): string | null;
+  /** The label of a live caption's mark, by default "fault". Empty if the timeline has its own. */
+  readonly mark?: string;
   /** True if the description starts with a word, which can take a capital, and not with a node. */
   readonly startsWithWord?: true;
   /** The words that follow "You" in a story, if the user injects the fault. */
   describeAction(fault: Own): FaultAction;
   /** "S1 is down", for a live story that starts while the fault lasts. */
   describeStanding?(fault: Own): string | null;
-  /** A story's sentence and caption for a scenario's fault. Both default to the description. */
-  tell?(fault: Own): { readonly sentence?: string; readonly label?: string };
   /**
    * Classifies the fault for fault models. A repair does no harm.
    * @param isEndless true if no later fault ends this one
@@ -47,8 +57,8 @@ export interface FaultEventDescriptor {
   readonly required: readonly (keyof FaultEventFields)[];
   /** Returns the fault that would produce this event. */
   toFault(event: FaultEventFields): Fault;
-  /** A clause without the event's data, for comparisons and sequence diagrams. */
-  summarise(event: TraceEvent): string;
+  /** A clause without the event's data, if the fault's own sentence needs that data. */
+  summarise?(event: TraceEvent): string;
   /** The event's text in a transcript. */
   transcribe(event: TraceEvent): string;
   /** By default, a sequence diagram shows the summary. A witness also shows an omitted event. */

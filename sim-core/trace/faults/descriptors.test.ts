@@ -1,39 +1,10 @@
 /** The descriptors must agree with the kernel, which does not read them. */
 import { expect, it } from 'vitest';
-import type { Fault, FaultOfType } from '../../network/faults.ts';
-import { gossips } from '../../testing/gossip.ts';
-import { runTiny } from '../../testing/tiny.ts';
+import type { Fault } from '../../network/faults.ts';
+import { sampleRun, SAMPLES, script } from '../../testing/fault-samples.ts';
 import { FAULT_EVENTS, FAULTS, getDescriptor, getFaultDuration, readFault } from './descriptors.ts';
 
-/** In an order in which each fault applies. */
-const SAMPLES: { readonly [Type in Fault['type']]: FaultOfType<Type> } = {
-  reset: { type: 'reset', between: ['A', 'B'] },
-  partition: { type: 'partition', wall: { type: 'isolate', node: 'A' } },
-  heal: { type: 'heal' },
-  clog: { type: 'clog', from: 'A' },
-  unclog: { type: 'unclog', from: 'A' },
-  swizzle: { type: 'swizzle', nodes: ['A'], over: 4 },
-  weather: { type: 'weather', rules: [{ type: 'bandwidth', bytesPerSecond: 9000, to: 'B' }] },
-  crash: { type: 'crash', node: 'A', unsynced: 'torn' },
-  restart: { type: 'restart', node: 'A', disk: 'empty' },
-  pause: { type: 'pause', node: 'A' },
-  resume: { type: 'resume', node: 'A' },
-  clockStep: { type: 'clockStep', node: 'A', by: 5 },
-  clockDrift: { type: 'clockDrift', node: 'A', ppm: 5 },
-  slowSync: { type: 'slowSync', node: 'A', range: { low: 1, high: 2 } },
-  command: { type: 'command', node: 'A', name: 'say', args: ['a word'] },
-  liveness: { type: 'liveness', core: ['A', 'B'] },
-};
-
-const script = Object.values(SAMPLES).map((fault, n) => ({ at: 1000 + 10 * n, fault }));
-const commands = { say: { about: 'Says a word', args: [{ name: 'word' }] } };
-const { events } = runTiny({
-  nodes: gossips(['A', 'B'], 2).map((node) => {
-    return { ...node, parts: node.parts.map((part) => ({ ...part, commands })) };
-  }),
-  network: { links: 'ordered', rules: [] },
-  script,
-});
+const { events } = sampleRun;
 
 it('every fault has a sample', () => {
   expect(Object.keys(SAMPLES).sort()).toEqual(Object.keys(FAULTS).sort());

@@ -2,13 +2,15 @@
 import { formatList } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { formatTime } from '../../base/time.ts';
-import { describeRule, describeRules } from '../../network/describe-rule.ts';
+import { describeRules } from '../../network/describe-rule.ts';
 import { isUncloggedBy } from '../../network/faults.ts';
 import { listPartitionNodes, separates } from '../../network/partitions.ts';
 import { matchesLink, type LinkFilter } from '../../network/rules.ts';
 import { assembleFault, type FaultDescriptors, type FaultEventDescriptor } from './descriptor.ts';
 import { getRuleHarm } from './harm.ts';
-import { describeLinks, describeNode, describePartition, describeSeparation } from './phrases.ts';
+import { describeLinks, describePartition, describeSeparation } from './phrases.ts';
+
+const ALL_HEAL = 'all partitions heal';
 
 const CLOG_EVENT = {
   kind: 'clog',
@@ -21,7 +23,17 @@ const CLOG_EVENT = {
 
 export const NETWORK_FAULTS = {
   partition: {
-    describe: ({ wall }) => describePartition(wall),
+    describe({ wall }, voice) {
+      const sides = describeSeparation(wall, voice);
+      return sides ? `a partition separates ${sides}` : describePartition(wall, 'starts');
+    },
+    name: ({ wall }) => describePartition(wall),
+    explain({ wall }, { nameNodes }) {
+      if (wall.type === 'oneWay') return `It stops only the messages from ${nameNodes(wall.from)}.`;
+      return describeSeparation(wall) ? 'No message crosses it until it heals.' : '';
+    },
+    getLabel: () => 'Partition',
+    mark: '',
     startsWithWord: true,
     describeAction({ wall }) {
       const sides = describeSeparation(wall);
@@ -50,7 +62,9 @@ export const NETWORK_FAULTS = {
   },
 
   heal: {
-    describe: () => 'all partitions heal',
+    describe: () => ALL_HEAL,
+    explain: () => 'No link is cut any more.',
+    mark: 'healed',
     startsWithWord: true,
     describeAction: () => ({ action: 'heal all partitions' }),
     listHarms: () => [],
@@ -60,9 +74,8 @@ export const NETWORK_FAULTS = {
       kind: 'heal',
       required: [],
       toFault: () => ({ type: 'heal' }),
-      summarise: () => 'all partitions heal',
       // Only a recording can heal a single partition.
-      transcribe: ({ text }) => (text === '' ? 'all partitions heal' : `partition heals ${text}`),
+      transcribe: ({ text }) => (text === '' ? ALL_HEAL : `partition heals ${text}`),
     },
   },
 
@@ -106,8 +119,8 @@ export const NETWORK_FAULTS = {
   },
 
   swizzle: {
-    describe: ({ nodes, over }) =>
-      `${formatList(nodes) || 'none'} are clogged in turn, within ${formatTime(over)}`,
+    describe: ({ nodes, over }, { nameNodes }) =>
+      `${nameNodes(nodes) || 'none'} are clogged in turn, within ${formatTime(over)}`,
     describeAction: ({ nodes }) => ({
       action: 'clog the links',
       details: ` of ${formatList(nodes)}, in a random order`,
@@ -125,14 +138,13 @@ export const NETWORK_FAULTS = {
   },
 
   reset: {
-    describe: ({ between }) =>
-      `the connection between ${between.map(describeNode).join(' and ')} breaks`,
+    describe: ({ between }, { nameNodes }) => `the connection between ${nameNodes(between)} breaks`,
     startsWithWord: true,
     describeAction: ({ between }) => ({
       action: 'break the connection',
       details: ` between ${formatList(between)}`,
     }),
-    tell: () => ({ label: 'The connection breaks' }),
+    getLabel: () => 'The connection breaks',
     listHarms: ({ between }) => [
       {
         kinds: ['loss'],
@@ -146,7 +158,6 @@ export const NETWORK_FAULTS = {
       kind: 'linkDown',
       required: ['node', 'peer'],
       toFault: ({ node, peer }) => ({ type: 'reset', between: [node, peer] }),
-      summarise: ({ node, peer }) => `the connection between ${node} and ${peer} breaks`,
       transcribe: () => '✕ connection broken',
     },
   },
@@ -155,7 +166,7 @@ export const NETWORK_FAULTS = {
     describe: ({ rules }) =>
       rules.length === 0
         ? 'the network returns to its initial conditions'
-        : `the network changes: ${rules.map(describeRule).join(', ')}`,
+        : `the network changes: ${describeRules(rules)}`,
     startsWithWord: true,
     describeAction: ({ rules }) =>
       rules.length === 0
@@ -163,10 +174,7 @@ export const NETWORK_FAULTS = {
         : { action: 'change the network', details: `: ${describeRules(rules)}` },
     describeStanding: ({ rules }) =>
       rules.length === 0 ? null : `the network has other conditions (${describeRules(rules)})`,
-    tell({ rules }) {
-      const label = 'The network changes';
-      return rules.length === 0 ? {} : { sentence: `${label}: ${describeRules(rules)}`, label };
-    },
+    getLabel: ({ rules }) => (rules.length === 0 ? null : 'The network changes'),
     listHarms: ({ rules }, isEndless) =>
       rules.map((rule) => ({ ...getRuleHarm(rule), lastsUntilEnd: isEndless })),
     listNodes: ({ rules }) => rules.flatMap(listEndpoints),

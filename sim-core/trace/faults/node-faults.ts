@@ -10,7 +10,9 @@ import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../../network/fa
 import { describeSkipped } from '../user-events.ts';
 import { assembleFault, type FaultDescriptors, type FaultEventDescriptor } from './descriptor.ts';
 import type { Harm } from './harm.ts';
-import { describeNode, describeUnsynced, formatCommand } from './phrases.ts';
+import { describeUnsynced, formatCommand } from './phrases.ts';
+
+const EMPTY_DISK = ' with an empty disk';
 
 const CLOCK_EVENT = {
   kind: 'clock',
@@ -28,7 +30,15 @@ const CLOCK_EVENT = {
 
 export const NODE_FAULTS = {
   crash: {
-    describe: ({ node, unsynced }) => `${describeNode(node)} crashes${describeUnsynced(unsynced)}`,
+    describe(fault, { nameNodes, isPast, isBrief }) {
+      const subject = nameNodes([fault.node]);
+      // Only a fault that was read from an event can be an exit.
+      if ('exit' in fault) return `${subject} ${isPast ? 'exited' : 'exits'}`;
+      const details = isBrief ? '' : describeUnsynced(fault.unsynced);
+      return `${subject} ${isPast ? 'crashed' : 'crashes'}${details}`;
+    },
+    explain: () => 'It lost its memory, and handles nothing until it restarts.',
+    mark: '',
     describeAction: ({ node, unsynced }) => ({
       action: `crash ${node}`,
       details: unsynced === 'torn' ? ', tearing any unsynced writes' : '',
@@ -45,20 +55,24 @@ export const NODE_FAULTS = {
       kind: 'crash',
       required: ['node'],
       toFault: ({ node, data }) => assembleFault({ type: 'crash', node }, data),
-      summarise: ({ node }) => `${node} crashes`,
       transcribe: ({ data }) => `✕ ${formatCrash(data)}`,
     },
   },
 
   restart: {
-    describe: ({ node, disk }) =>
-      `${describeNode(node)} restarts${disk ? ' with an empty disk' : ''}`,
+    describe({ node, disk }, { nameNodes, isPast, isBrief }) {
+      const details = disk && !isBrief ? EMPTY_DISK : '';
+      return `${nameNodes([node])} ${isPast ? 'restarted' : 'restarts'}${details}`;
+    },
+    explain: ({ disk }) =>
+      disk ? 'It lost its disk.' : 'It kept only what it had written to disk.',
+    mark: 'restarts',
     describeAction: ({ node, disk }) => ({
       action: `restart ${node}`,
-      details: disk ? ' with an empty disk' : '',
+      details: disk ? EMPTY_DISK : '',
     }),
     listHarms({ node, disk }) {
-      const action = `restarted ${node}${disk ? ' with an empty disk' : ''}`;
+      const action = `restarted ${node}${disk ? EMPTY_DISK : ''}`;
       return [{ kinds: disk ? ['restart', 'disk-loss'] : ['restart'], node, action }];
     },
     listNodes: listOwnNode,
@@ -66,13 +80,14 @@ export const NODE_FAULTS = {
       kind: 'restart',
       required: ['node'],
       toFault: ({ node, data }) => assembleFault({ type: 'restart', node }, data),
-      summarise: ({ node }) => `${node} restarts`,
       transcribe: ({ data }) => `↻ restart${data === null ? '' : ', disk empty'}`,
     },
   },
 
   pause: {
-    describe: ({ node }) => `${describeNode(node)} is paused`,
+    describe: ({ node }, { nameNodes }) => `${nameNodes([node])} is paused`,
+    explain: () => 'Its messages and timers wait until it resumes.',
+    mark: '',
     describeAction: ({ node }) => ({ action: `pause ${node}`, namesRole: true }),
     describeStanding: ({ node }) => `${node} is paused`,
     listHarms: ({ node }, isEndless) => [
@@ -90,13 +105,15 @@ export const NODE_FAULTS = {
       kind: 'pause',
       required: ['node'],
       toFault: ({ node }) => ({ type: 'pause', node }),
-      summarise: ({ node }) => `${node} is paused`,
       transcribe: () => '‖ pause',
     },
   },
 
   resume: {
-    describe: ({ node }) => `${describeNode(node)} resumes`,
+    describe: ({ node }, { nameNodes, isPast }) =>
+      `${nameNodes([node])} ${isPast ? 'resumed' : 'resumes'}`,
+    explain: () => 'It kept its memory during the pause.',
+    mark: 'resumes',
     describeAction: ({ node }) => ({ action: `resume ${node}` }),
     listHarms: () => [],
     listNodes: listOwnNode,
@@ -104,16 +121,15 @@ export const NODE_FAULTS = {
       kind: 'resume',
       required: ['node'],
       toFault: ({ node }) => ({ type: 'resume', node }),
-      summarise: ({ node }) => `${node} resumes`,
       transcribe: () => '▸ resume',
     },
   },
 
   clockStep: {
-    describe({ node, by, timers }) {
+    describe({ node, by, timers }, { nameNodes }) {
       const direction = by < 0 ? 'back' : 'forward';
       const what = timers ? 'clock and timers jump' : 'clock jumps';
-      return `${describeNode(node)}’s ${what} ${direction} by ${formatTime(Math.abs(by))}`;
+      return `${nameNodes([node])}’s ${what} ${direction} by ${formatTime(Math.abs(by))}`;
     },
     describeAction: ({ node, by, timers }) => ({
       action: `move ${node}’s clock${timers ? ' and timers' : ''}`,
@@ -125,8 +141,8 @@ export const NODE_FAULTS = {
   },
 
   clockDrift: {
-    describe({ node, ppm }) {
-      const clock = `${describeNode(node)}’s clock`;
+    describe({ node, ppm }, { nameNodes }) {
+      const clock = `${nameNodes([node])}’s clock`;
       if (ppm === 0) return `${clock} stops drifting`;
       if (ppm === FROZEN_CLOCK_PPM) return `${clock} stops`;
       return `${clock} ${ppm < 0 ? 'loses' : 'gains'} ${Math.abs(ppm)} µs per second`;
@@ -145,8 +161,8 @@ export const NODE_FAULTS = {
   },
 
   slowSync: {
-    describe: ({ node, range }) =>
-      `${describeNode(node)}’s disk takes ${formatRange(range)} to sync`,
+    describe: ({ node, range }, { nameNodes }) =>
+      `${nameNodes([node])}’s disk takes ${formatRange(range)} to sync`,
     describeAction: ({ node, range }) => ({
       action: `change ${node}’s disk`,
       details: `: a sync now takes ${formatRange(range)}`,
@@ -168,7 +184,8 @@ export const NODE_FAULTS = {
   },
 
   command: {
-    describe: (command) => `${describeNode(command.node)} runs “${formatCommand(command)}”`,
+    describe: (command, { nameNodes }) =>
+      `${nameNodes([command.node])} runs “${formatCommand(command)}”`,
     describeAction(command) {
       const label = `run “${formatCommand(command)}”`;
       return { action: `${label} on ${command.node}`, label };
@@ -185,9 +202,8 @@ export const NODE_FAULTS = {
   },
 
   liveness: {
-    describe: ({ core }) =>
-      `${formatList(core.map(describeNode)) || 'none'} recover, and all other faults become ` +
-      'permanent',
+    describe: ({ core }, { nameNodes }) =>
+      `${nameNodes(core) || 'none'} recover, and all other faults become permanent`,
     describeAction: ({ core }) => ({
       action: `repair ${formatList(core)}`,
       details: ', and make all other faults permanent',

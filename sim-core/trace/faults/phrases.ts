@@ -6,6 +6,23 @@ import { THAT_NODE, THAT_PEER, type Command } from '../../network/faults.ts';
 import type { Partition, RandomPartition } from '../../network/partitions.ts';
 import type { LinkFilter } from '../../network/rules.ts';
 
+/** How a fault's sentence is told. A story and a step use the present, and a caption the past. */
+export interface Voice {
+  /** "S1 and S2". A caller may add an article or a role. */
+  nameNodes(nodes: readonly NodeId[]): string;
+  readonly isPast: boolean;
+  /** True if the caller tells what becomes of the node's disk, or leaves that out. */
+  readonly isBrief: boolean;
+}
+
+export const PLAIN_VOICE: Voice = {
+  nameNodes: (nodes) => formatList(nodes.map(describeNode)),
+  isPast: false,
+  isBrief: false,
+};
+
+export const OTHER_NODES = 'all other nodes';
+
 /** Returns a node's name, or a description of a placeholder that the trigger fills in. */
 export function describeNode(node: string): string {
   return node === THAT_NODE ? 'that node' : node === THAT_PEER ? 'that peer' : node;
@@ -54,11 +71,14 @@ export function describePartition(
 }
 
 /** "S1 and S2 from S3", or null unless the partition has exactly two sides. */
-export function describeSeparation(wall: Partition | RandomPartition): string | null {
-  if (wall.type === 'isolate') return `${wall.node} from all other nodes`;
+export function describeSeparation(
+  wall: Partition | RandomPartition,
+  { nameNodes } = PLAIN_VOICE,
+): string | null {
+  if (wall.type === 'isolate') return `${nameNodes([wall.node])} from ${OTHER_NODES}`;
   const isPair = wall.type === 'groups' && wall.groups.length === 2;
   if (!isPair || wall.groups.some((group) => group.length === 0)) return null;
-  return wall.groups.map(formatList).join(' from ');
+  return wall.groups.map((group) => nameNodes(group)).join(' from ');
 }
 
 function describeSides(sides: readonly (readonly NodeId[])[], noun: string): string {

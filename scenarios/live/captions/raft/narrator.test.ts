@@ -24,7 +24,7 @@ test.each([
   ['S3 deleted A’s write of 2 from its log.', [...BOTH_SIDES, 'heal', ms(50)]],
   ['S1 and S4 have two votes each.', ['crash leader; timeout S1; timeout S4', ms(60)]],
   ['Term 2 was a split vote.', ['crash leader; timeout S1; timeout S4', ms(400)]],
-  ['is cut. | The leader, S3, still reaches 4 of 5', ['partition S3 | S1', ms(100)]],
+  ['separates S3 from S1. | The leader, S3, still reaches 4 of 5', ['partition S3 | S1', ms(100)]],
   ['S5 has caught up', ['crash S5', ...WRITE, 'restart S5', ms(200)]],
   ['S3 recognised the retry', ['A write 1', ms(125), 'drop S3 A', ms(300)]],
   ['S6 was added to the cluster. | That made a cluster of 6', ['A add S6', ms(400)]],

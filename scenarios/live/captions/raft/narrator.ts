@@ -7,6 +7,7 @@ import type { CaptionText } from '../../../../sim-core/run/live/captions/caption
 import type { Call, Draft, Narrator } from '../../../../sim-core/run/live/captions/narrator.ts';
 import type { Scene, Wording } from '../../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
+import { readFault, stateFault } from '../../../../sim-core/trace/faults/descriptors.ts';
 import { isFaultEvent } from '../../../../sim-core/trace/faults/event-kinds.ts';
 import { CLIENTS } from '../../raft-members.ts';
 import { chooseRule } from '../phrases.ts';
@@ -199,11 +200,14 @@ export class RaftNarrator implements Narrator {
     };
   }
 
-  private describeFault({ kind, node }: TraceEvent, scene: Scene): string | null {
+  private describeFault(event: TraceEvent, scene: Scene): string | null {
+    const { kind, node } = event;
     const { leaders } = this.elections;
-    if (kind === 'crash' && leaders.delete(node)) return `The leader ${node} crashed.`;
-    if (kind === 'pause' && leaders.has(node)) return `The leader ${node} is paused.`;
+    const fault = readFault(event);
+    const text = fault && stateFault(fault, { isPast: true, isBrief: true });
+    if (kind === 'crash' ? leaders.delete(node) : kind === 'pause' && leaders.has(node))
+      return `The leader ${text}.`;
     const saved = readServer(scene, node)?.snapshot ? 'the snapshot and the log' : 'the log';
-    return kind === 'restart' ? `${node} restarted with ${saved} on its disk.` : null;
+    return kind === 'restart' ? `${text} with ${saved} on its disk.` : null;
   }
 }

@@ -3,6 +3,7 @@ import { getFields, getOwn } from '../../../base/fields.ts';
 import { formatList, formatTimes } from '../../../base/format.ts';
 import { formatMargin } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
+import { wordCrash } from '../../../trace/faults/descriptors.ts';
 import { formatCommand } from '../../../trace/faults/phrases.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import { describeOutcome } from '../../../trace/words/outcomes.ts';
@@ -113,12 +114,13 @@ export function tellRetry(send: TraceEvent, call: Call, telling: Telling): Draft
 export function tellResult(end: TraceEvent, call: Call, telling: Telling): Draft {
   const name = nameCall(call, telling);
   if (end.why === 'info' && getFields(end.data)['error'] === 'crashed') {
+    const crashed = wordCrash(null, { isPast: true });
     const hasLostMore = (telling.scene.tracker.discarded.get(call.node) ?? []).length > 0;
     const queue = hasLostMore ? ' Its queued commands are lost.' : '';
     const reason = `${nameNode(call.node)} will not learn whether the call took effect.${queue}`;
     return {
       kind: 'result',
-      text: `${nameNode(call.node)} crashed, so ${name} has no result.`,
+      text: `${nameNode(call.node)} ${crashed}, so ${name} has no result.`,
       reason,
       call,
     };

@@ -1,16 +1,13 @@
 /** Generic captions of faults, and of a user's actions on messages and timers. */
-import { capitalise, count } from '../../../base/format.ts';
+import { count } from '../../../base/format.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { formatMargin, formatTime } from '../../../base/time.ts';
-import { stateFault } from '../../../lesson/describe-fault.ts';
+import { formatMargin } from '../../../base/time.ts';
 import type { Fault, FaultOfType } from '../../../network/faults.ts';
 import type { TimedAction } from '../../../spec/spec.ts';
-import { readCrash, type TraceEvent } from '../../../trace/event.ts';
-import { readFault } from '../../../trace/faults/descriptors.ts';
-import { describePartition, formatCommand } from '../../../trace/faults/phrases.ts';
-import type { Names } from '../../../trace/guide.ts';
-import { readNetwork } from '../actions.ts';
-import type { CaptionText } from './caption.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
+import { getDescriptor, readFault, stateFault } from '../../../trace/faults/descriptors.ts';
+import { MESSAGE_VERBS } from '../../../trace/faults/message-faults.ts';
+import { formatCommand, OTHER_NODES } from '../../../trace/faults/phrases.ts';
 import { findTimedActor } from '../../../trace/user-events.ts';
 import type { Draft } from './narrator.ts';
 import { describeAbsence, nameNode, nameNodes } from './node-words.ts';
@@ -33,11 +30,9 @@ export function tellAction(
   event: TraceEvent,
   telling: Telling,
 ): Draft {
-  if (action.do === 'fault') {
-    if (action.fault.type === 'weather') return { kind: 'action', ...describeNetwork(action) };
+  if (action.do === 'fault')
     return { kind: 'action', ...markFault(readFault(event) ?? action.fault, event, telling) };
-  }
-  const label = LABELS[action.do];
+  const label = action.do === 'hurry' ? 'times out' : MESSAGE_VERBS[action.do].past;
   const draft = { kind: 'action', mark: { event: event.index, label } } as const;
   if (action.do === 'hurry') {
     const actor = findTimedActor(action.node, action.timer, action.key);
@@ -71,24 +66,6 @@ export function tellFault(event: TraceEvent, telling: Telling): Draft | null {
   return { kind: 'progress', ...markFault(fault, event, telling) };
 }
 
-const LABELS = {
-  hurry: 'times out',
-  deliver: 'delivered',
-  dropAt: 'dropped',
-  hold: 'held back',
-  release: 'released',
-} as const;
-
-/** The timeline has its own words for a crash, a pause and a partition. */
-const FAULT_LABELS: Names = {
-  crash: '',
-  pause: '',
-  partition: '',
-  restart: 'restarts',
-  resume: 'resumes',
-  heal: 'healed',
-};
-
 function explainDrop(loss: TraceEvent, { scene }: Telling): string {
   return scene.listAfter(loss).some(({ kind }) => kind === 'linkDown')
     ? 'TCP never loses a single message, so the whole connection broke.'
@@ -108,76 +85,42 @@ function explainRelease(event: TraceEvent, { scene }: Telling): string {
   return `${outcome}${absence && `, while ${nameNode(node)} was ${absence}`}.`;
 }
 
-function markFault(fault: Fault, event: TraceEvent, telling: Telling): Omit<Draft, 'kind'> {
-  const mark = { event: event.index, label: FAULT_LABELS[fault.type] ?? 'fault' };
-  return { mark, ...describeFault(fault, event, telling) };
-}
-
-function describeFault(fault: Fault, event: TraceEvent, telling: Telling): CaptionText {
-  const node = nameNode(event.node);
-  switch (fault.type) {
-    case 'crash': {
-      const verb = readCrash(event.data).exit === undefined ? 'crashed' : 'exited';
-      return { text: `${node} ${verb}.`, reason: describeLoss(event.node, telling) };
-    }
-    case 'restart': {
-      const hasDisk = fault.disk !== 'empty';
-      const reason = hasDisk ? 'It kept only what it had written to disk.' : 'It lost its disk.';
-      return { text: `${node} restarted.`, reason };
-    }
-    case 'pause':
-      return {
-        text: `${node} is paused.`,
-        reason: 'Its messages and timers wait until it resumes.',
-      };
-    case 'resume':
-      return { text: `${node} resumed.`, reason: 'It kept its memory during the pause.' };
-    case 'partition':
-      return describeCut(fault.wall, telling.scene.nodes);
-    case 'heal':
-      return { text: 'The partition is healed.', reason: 'No link is cut any more.' };
-    default:
-      return { text: `${stateFault(fault)}.`, reason: '' };
-  }
-}
-
-function describeLoss(node: NodeId, { scene }: Telling): string {
-  const [first, ...others] = scene.tracker.discarded.get(node) ?? [];
-  if (!first) return 'It lost its memory, and handles nothing until it restarts.';
-  if (others.length > 0) return `It lost its ${count(others.length + 1, 'queued command')}.`;
-  return `It lost its queued command “${formatCommand(first)}”.`;
-}
-
-function describeCut(
-  wall: FaultOfType<'partition'>['wall'],
-  nodes: readonly NodeId[],
-): CaptionText {
-  const reason = 'No message crosses it until it heals.';
-  const cutOff = (side: readonly NodeId[], rest = 'the others'): CaptionText => {
-    return { text: `A partition cuts ${nameNodes(side)} off from ${rest}.`, reason };
+function markFault(given: Fault, event: TraceEvent, telling: Telling): Omit<Draft, 'kind'> {
+  const fault = given.type === 'partition' ? { ...given, wall: orderSides(given.wall) } : given;
+  const { explain, mark = 'fault' } = getDescriptor(fault);
+  const rest = findRest(fault, telling.scene.nodes);
+  const voice = {
+    nameNodes: (nodes: readonly NodeId[]) => (nodes === rest ? OTHER_NODES : nameNodes(nodes)),
+    isPast: true,
+    isBrief: true,
   };
-  if (wall.type === 'isolate') return cutOff([wall.node]);
-  if (wall.type === 'oneWay') {
-    const from = nameNodes(wall.from);
-    const text = `A one-way partition cuts ${from} off from ${nameNodes(wall.to.toSorted())}.`;
-    return { text, reason: `It stops only the messages from ${from}.` };
-  }
-  const sides = wall.type === 'groups' ? wall.groups.toSorted((a, b) => a.length - b.length) : [];
-  const [small, large] = sides;
-  if (!small?.length || !large)
-    return { text: `${capitalise(describePartition(wall))} started.`, reason: '' };
-  if (sides.length > 2) return { text: `A partition makes ${sides.length} sides.`, reason };
-  if (large.length === 1)
-    return { text: `The link between ${nameNodes(sides.flat())} is cut.`, reason };
-  const isComplete = nodes.every((node) => small.includes(node) || large.includes(node));
-  return isComplete && large.length > 2 ? cutOff(small) : cutOff(small, nameNodes(large));
+  const loss = fault.type === 'crash' ? describeLoss(event.node, telling) : null;
+  return {
+    text: `${stateFault(fault, voice)}.`,
+    reason: loss ?? explain?.(fault, voice) ?? '',
+    mark: { event: event.index, label: mark },
+  };
 }
 
-function describeNetwork(action: TimedAction): CaptionText {
-  const { loss, latency } = readNetwork([action], action.at);
-  const delay = latency
-    ? `Messages take ${formatTime(latency.low)} to ${formatTime(latency.high)}.`
-    : 'Messages take their usual time.';
-  if (loss > 0) return { text: `The network now loses ${loss}% of the messages.`, reason: delay };
-  return { text: `You changed the network. ${delay}`, reason: 'Message loss is set to 0%.' };
+function describeLoss(node: NodeId, { scene }: Telling): string | null {
+  const [first, ...others] = scene.tracker.discarded.get(node) ?? [];
+  if (others.length > 0) return `It lost its ${count(others.length + 1, 'queued command')}.`;
+  return first ? `It lost its queued command “${formatCommand(first)}”.` : null;
+}
+
+type Wall = FaultOfType<'partition'>['wall'];
+
+/** The smallest side comes first. */
+function orderSides(wall: Wall): Wall {
+  if (wall.type === 'oneWay') return { ...wall, to: wall.to.toSorted() };
+  if (wall.type !== 'groups') return wall;
+  return { ...wall, groups: wall.groups.toSorted((a, b) => a.length - b.length) };
+}
+
+/** Returns a partition's second side, if it has all other nodes and they are too many to name. */
+function findRest(fault: Fault, nodes: readonly NodeId[]): readonly NodeId[] | null {
+  if (fault.type !== 'partition' || fault.wall.type !== 'groups') return null;
+  const [small = [], large = []] = fault.wall.groups;
+  const isComplete = nodes.every((node) => small.includes(node) || large.includes(node));
+  return isComplete && large.length > 2 ? large : null;
 }

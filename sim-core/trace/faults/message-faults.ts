@@ -1,0 +1,15 @@
+/** The verbs for faults of single messages. These are interventions, and have no descriptor. */
+
+const DROP = { present: 'drop', past: 'dropped' };
+
+/** By the intervention's `do`. */
+export const MESSAGE_VERBS = {
+  drop: DROP,
+  dropAt: DROP,
+  loseReplies: DROP,
+  duplicate: { present: 'duplicate' },
+  delay: { present: 'delay' },
+  deliver: { present: 'deliver', past: 'delivered' },
+  hold: { present: 'hold', past: 'held back' },
+  release: { present: 'release', past: 'released' },
+};
