@@ -59,7 +59,8 @@ export const STATEMENTS: readonly Statement[] = [
   says('@ (?:crashed|exited)[.,]', happens('crash')),
   says('@ restarted\\.', happens('restart')),
   says('@ resumed\\.', happens('resume')),
-  says('A (?:one-way )?partition (?:separates|starts)', (past) => past.now('partition').length > 0),
+  // In a reason, the same words tell of a partition that started earlier.
+  [/^A (?:one-way )?partition (?:separates|starts)/, (past) => past.now('partition').length > 0],
   says(`${CALL} (?:succeeds|completes|returns)\\b`, happens('end', { why: 'ok' })),
   says(`${CALL} fails\\b`, happens('end', { why: 'fail' })),
   says(`${CALL} ends with an unknown outcome`, happens('end', { why: 'info' })),

@@ -174,6 +174,7 @@ export const NETWORK_FAULTS = {
         : { action: 'change the network', details: `: ${describeRules(rules)}` },
     describeStanding: ({ rules }) =>
       rules.length === 0 ? null : `the network has other conditions (${describeRules(rules)})`,
+    explain: () => 'These conditions last until the next change.',
     getLabel: ({ rules }) => (rules.length === 0 ? null : 'The network changes'),
     listHarms: ({ rules }, isEndless) =>
       rules.map((rule) => ({ ...getRuleHarm(rule), lastsUntilEnd: isEndless })),

@@ -2,11 +2,13 @@
 import { getFields } from '../../../../sim-core/base/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
+import { partition } from '../../../../sim-core/network/faults.ts';
 import type { Server } from '../../../../sim-core/protocols/raft/server.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type { Call, Draft, Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
 import { describeAbsence } from '../../../../sim-core/run/live/captions/node-words.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
+import { stateFault } from '../../../../sim-core/trace/faults/descriptors.ts';
 import {
   describeCluster,
   describeLeader,
@@ -117,7 +119,8 @@ export class Clients {
     const near = listServers(scene, 'leader').find(
       ({ self }) => !describeAbsence(scene, self, node),
     );
-    if (!near && working) return `A partition separates ${node} from the leader, ${working.self}.`;
+    if (!near && working)
+      return `${stateFault(partition([node], [`the leader, ${working.self}`]))}.`;
     if (!near) return this.explainNoLeader(node, scene);
     const isCommitted = this.logs.commits.has(call.begin.request);
     if (near !== working && !this.needsNoMajority(call))

@@ -1,8 +1,10 @@
 /** Calls that cannot end for now: their obstacles, and their place in the current caption. */
 import type { NodeId } from '../../../base/names.ts';
+import { partition } from '../../../network/faults.ts';
+import { stateFault } from '../../../trace/faults/descriptors.ts';
 import { MAX_REASON_LENGTH, MAX_TEXT_LENGTH } from './caption.ts';
 import type { Call, Draft, Scene } from './narrator.ts';
-import { describeAbsence, isSeparated, nameNode, startSentence } from './node-words.ts';
+import { describeAbsence, isSeparated, nameNode, nameNodes, startSentence } from './node-words.ts';
 import { nameCall } from './tell-calls.ts';
 import type { Telling } from './telling.ts';
 
@@ -89,7 +91,7 @@ function findAbsentReceiver({ node, sent, isAnswered }: Call, scene: Scene): str
   if (scene.getStatus(sent.peer) !== 'up' && !isAnswered)
     return `${client} called ${peer}, which is ${describeAbsence(scene, sent.peer, node)}.`;
   return isSeparated(scene, node, sent.peer)
-    ? `A partition separates ${client} from ${peer}.`
+    ? `${stateFault(partition([node], [sent.peer]), { nameNodes })}.`
     : null;
 }
 
