@@ -5,7 +5,7 @@
 import { unreachable } from '../base/assert.ts';
 import { capitalise, count } from '../base/format.ts';
 import type { NodeId } from '../base/names.ts';
-import { formatTime, type Micros } from '../base/time.ts';
+import { formatTime } from '../base/time.ts';
 import type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
 import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../network/faults.ts';
@@ -45,11 +45,11 @@ export function describeIntervention(
       return describeScripted({ at: one.at, fault: toCommandFault(one) });
     case 'last':
       return `deliver ${nameMessage(one)} last`;
-    case 'loseReplies':
-      return (
-        `${MESSAGE_VERBS[one.do].present} every reply` +
-        `${one.to === undefined ? '' : ` to ${one.to}`} ${describeInterval(one)}`
-      );
+    case 'loseReplies': {
+      const replies = `every reply${one.to === undefined ? '' : ` to ${one.to}`}`;
+      const interval = `from ${formatTime(one.from)} to ${formatTime(one.until)}`;
+      return `${MESSAGE_VERBS[one.do].present} ${replies} ${interval}`;
+    }
     case 'hurry':
       return `${describeTimer(one, words)} fires at ${formatTime(one.at)}`;
     case 'collide':
@@ -168,14 +168,4 @@ function describeStepList({ steps, smallest, goesOn }: Steps): string {
 function describeSwarm({ kinds, nodes, until }: Extract<Intervention, { do: 'swarm' }>): string {
   const where = nodes === undefined ? '' : ` on ${joinNodes(nodes)}`;
   return `random faults until ${formatTime(until)}${where}: ${kinds.join(', ')}`;
-}
-
-function describeInterval({
-  from,
-  until,
-}: {
-  readonly from: Micros;
-  readonly until: Micros;
-}): string {
-  return `from ${formatTime(from)} to ${formatTime(until)}`;
 }

@@ -4,11 +4,6 @@ import type { Range, Ratio } from '../base/integers.ts';
 import { formatTime } from '../base/time.ts';
 import type { LinkFilter, Latency, Rule } from './rules.ts';
 
-/** "loss 1 in 50 from A to B" */
-export function describeRule(rule: Rule): string {
-  return `${describeEffect(rule)}${describeScope(rule)}`;
-}
-
 /** More links with the same rule are counted instead of named. */
 const MAX_NAMED_LINKS = 2;
 

@@ -85,7 +85,6 @@ function describeStep(
 ): string {
   if ('fault' in step) {
     const { fault } = step;
-    // A crash loses unsynced writes by default.
     return stateFault(fault, { isBrief: fault.type === 'crash' && fault.unsynced === 'lost' });
   }
   const first = trace.event(event);

@@ -1,13 +1,12 @@
 /** Sentences for faults: "You crash S1" for the user's, and "S1 crashes" for the scenario's. */
 import { getFields } from '../../base/fields.ts';
-import { capitalise } from '../../base/format.ts';
 import type { Fault } from '../../network/faults.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault, stateFault, wordCrash } from '../../trace/faults/descriptors.ts';
 import { describeSeparation } from '../../trace/faults/phrases.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { describeSkipped } from '../../trace/user-events.ts';
-import type { Wording } from './beat.ts';
+import { toWording, type Wording } from './beat.ts';
 import { getTermName } from '../../trace/words/term.ts';
 
 /** Returns null if the event is not a fault. */
@@ -18,7 +17,7 @@ export function describeFaultEvent(trace: Trace, event: TraceEvent): Wording | n
     const role = describeRole(trace, event);
     const verb = wordCrash(event.data);
     const sentence = `${event.node}${role && `${role},`} ${verb}${describeSkipped(event.data)}`;
-    return { sentence, label: capitalise(verb) };
+    return { ...toWording(event.node, verb), sentence };
   }
   const sentence = `${stateFault(fault)}${others}`;
   return { sentence, label: getDescriptor(fault).getLabel?.(fault) ?? sentence };

@@ -13,10 +13,7 @@ export type FaultDescriptors = {
 };
 
 export interface FaultDescriptor<Own extends Fault = Fault> {
-  /**
-   * The fault's sentence in stories, captions and steps: "S1 crashes". It has no initial capital
-   * and no full stop.
-   */
+  /** The sentence of stories, captions and steps: "S1 crashes", with no capital or full stop. */
   describe(fault: Own, voice: Voice): string;
   /** Replaces the sentence in a list of faults: "a partition around S1". */
   name?(fault: Own): string;

@@ -1,8 +1,6 @@
-/** The verbs for faults of single messages. These are interventions, and have no descriptor. */
-
+/** The verbs for faults of single messages, which are interventions and have no descriptor. */
 const DROP = { present: 'drop', past: 'dropped' };
 
-/** By the intervention's `do`. */
 export const MESSAGE_VERBS = {
   drop: DROP,
   dropAt: DROP,

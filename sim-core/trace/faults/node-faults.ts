@@ -12,8 +12,6 @@ import { assembleFault, type FaultDescriptors, type FaultEventDescriptor } from 
 import type { Harm } from './harm.ts';
 import { describeUnsynced, formatCommand } from './phrases.ts';
 
-const EMPTY_DISK = ' with an empty disk';
-
 const CLOCK_EVENT = {
   kind: 'clock',
   required: ['node', 'data'],
@@ -60,19 +58,14 @@ export const NODE_FAULTS = {
   },
 
   restart: {
-    describe({ node, disk }, { nameNodes, isPast, isBrief }) {
-      const details = disk && !isBrief ? EMPTY_DISK : '';
-      return `${nameNodes([node])} ${isPast ? 'restarted' : 'restarts'}${details}`;
-    },
+    describe: ({ node, disk }, { nameNodes, isPast, isBrief }) =>
+      `${nameNodes([node])} ${isPast ? 'restarted' : 'restarts'}${isBrief ? '' : tellDisk(disk)}`,
     explain: ({ disk }) =>
       disk ? 'It lost its disk.' : 'It kept only what it had written to disk.',
     mark: 'restarts',
-    describeAction: ({ node, disk }) => ({
-      action: `restart ${node}`,
-      details: disk ? EMPTY_DISK : '',
-    }),
+    describeAction: ({ node, disk }) => ({ action: `restart ${node}`, details: tellDisk(disk) }),
     listHarms({ node, disk }) {
-      const action = `restarted ${node}${disk ? EMPTY_DISK : ''}`;
+      const action = `restarted ${node}${tellDisk(disk)}`;
       return [{ kinds: disk ? ['restart', 'disk-loss'] : ['restart'], node, action }];
     },
     listNodes: listOwnNode,
@@ -228,6 +221,10 @@ function listClockHarms({ node }: { readonly node: NodeId }): Harm[] {
 /** A recording's data is validated like a fault. */
 function formatCommandData(data: Json): string {
   return data === null ? '' : formatCommand(data as Pick<FaultOfType<'command'>, 'name' | 'args'>);
+}
+
+function tellDisk(disk: 'empty' | undefined): string {
+  return disk ? ' with an empty disk' : '';
 }
 
 function listOwnNode({ node }: { readonly node: NodeId }): readonly NodeId[] {

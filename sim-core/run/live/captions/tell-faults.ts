@@ -2,7 +2,7 @@
 import { count } from '../../../base/format.ts';
 import type { NodeId } from '../../../base/names.ts';
 import { formatMargin } from '../../../base/time.ts';
-import type { Fault, FaultOfType } from '../../../network/faults.ts';
+import { oneWay, partition, type Fault } from '../../../network/faults.ts';
 import type { TimedAction } from '../../../spec/spec.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { getDescriptor, readFault, stateFault } from '../../../trace/faults/descriptors.ts';
@@ -86,14 +86,9 @@ function explainRelease(event: TraceEvent, { scene }: Telling): string {
 }
 
 function markFault(given: Fault, event: TraceEvent, telling: Telling): Omit<Draft, 'kind'> {
-  const fault = given.type === 'partition' ? { ...given, wall: orderSides(given.wall) } : given;
+  const fault = shortenSides(given, telling.scene.nodes);
   const { explain, mark = 'fault' } = getDescriptor(fault);
-  const rest = findRest(fault, telling.scene.nodes);
-  const voice = {
-    nameNodes: (nodes: readonly NodeId[]) => (nodes === rest ? OTHER_NODES : nameNodes(nodes)),
-    isPast: true,
-    isBrief: true,
-  };
+  const voice = { nameNodes, isPast: true, isBrief: true };
   const loss = fault.type === 'crash' ? describeLoss(event.node, telling) : null;
   return {
     text: `${stateFault(fault, voice)}.`,
@@ -108,19 +103,13 @@ function describeLoss(node: NodeId, { scene }: Telling): string | null {
   return first ? `It lost its queued command “${formatCommand(first)}”.` : null;
 }
 
-type Wall = FaultOfType<'partition'>['wall'];
-
-/** The smallest side comes first. */
-function orderSides(wall: Wall): Wall {
-  if (wall.type === 'oneWay') return { ...wall, to: wall.to.toSorted() };
-  if (wall.type !== 'groups') return wall;
-  return { ...wall, groups: wall.groups.toSorted((a, b) => a.length - b.length) };
-}
-
-/** Returns a partition's second side, if it has all other nodes and they are too many to name. */
-function findRest(fault: Fault, nodes: readonly NodeId[]): readonly NodeId[] | null {
-  if (fault.type !== 'partition' || fault.wall.type !== 'groups') return null;
-  const [small = [], large = []] = fault.wall.groups;
+/** A partition's smallest side comes first, and a large side with all other nodes is not listed. */
+function shortenSides(fault: Fault, nodes: readonly NodeId[]): Fault {
+  if (fault.type !== 'partition') return fault;
+  const { wall } = fault;
+  if (wall.type === 'oneWay') return oneWay(wall.from, wall.to.toSorted());
+  if (wall.type !== 'groups' || wall.groups.length !== 2) return fault;
+  const [small = [], large = []] = wall.groups.toSorted((a, b) => a.length - b.length);
   const isComplete = nodes.every((node) => small.includes(node) || large.includes(node));
-  return isComplete && large.length > 2 ? large : null;
+  return partition(small, isComplete && large.length > 2 ? [OTHER_NODES] : large);
 }
