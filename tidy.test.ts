@@ -257,7 +257,7 @@ describe('the name and line length rules', () => {
     expect(checkNames(path, source)).toHaveLength(1);
   });
 
-  it.each(['sim-core/protocols/store/index.ts', 'package/index.ts'])(
+  it.each(['scenarios/store/protocol/index.ts', 'package/index.ts'])(
     'allow the entry point %s',
     (entryPoint) => {
       expect(checkNames(entryPoint, '/** The entry point. */')).toEqual([]);

@@ -28,7 +28,7 @@ startWorker(
 void ROUTES[isLive ? 'live' : isLink ? 'lab' : 'gallery']();
 if (isLive) {
   void import('./session/live/follow-live.ts');
-  void import('../scenarios/live/live-cards.ts?data');
+  void import('../scenarios/live-cards.ts?data');
 }
 // All screens but the live one start with the monospace font (`base.css`).
 document.documentElement.toggleAttribute('data-preloads-mono', !isLive);

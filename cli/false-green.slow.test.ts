@@ -1,9 +1,9 @@
 /** The terminal never reports a pass without evidence, or a failure for correct behaviour. */
 import { describe, expect, test } from 'vitest';
-import { scenario as caches } from '../scenarios/kvs/two-caches/scenario.ts';
-import { scenario as election } from '../scenarios/raft/election/scenario.ts';
-import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
-import { scenario as owners } from '../scenarios/store/put-versus-update/scenario.ts';
+import { scenario as caches } from '../scenarios/kvs/lessons/two-caches/scenario.ts';
+import { scenario as election } from '../scenarios/raft/lessons/election/scenario.ts';
+import { scenario as counter } from '../scenarios/store/lessons/counter/scenario.ts';
+import { scenario as owners } from '../scenarios/store/lessons/put-versus-update/scenario.ts';
 import { explore } from './commands/explore.ts';
 import { run } from './commands/run.ts';
 import { shrink } from './commands/shrink.ts';

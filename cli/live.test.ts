@@ -1,8 +1,8 @@
 /** The commands on a live run. */
 import { expect, test } from 'vitest';
-import { raft } from '../scenarios/live/raft.ts';
-import { toScenario } from '../scenarios/live/system.ts';
-import { startLive, unwrap } from '../scenarios/live/testing/play.ts';
+import { raft } from '../scenarios/raft/live/system.ts';
+import { toScenario } from '../scenarios/shared/live/system.ts';
+import { startLive, unwrap } from '../scenarios/shared/live/testing/play.ts';
 import { NOT_SEARCHABLE } from '../sim-core/run/live/not-searchable.ts';
 import { writeRunLink } from '../sim-core/spec/link.ts';
 import { replayLink } from './commands/replay.ts';

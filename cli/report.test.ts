@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
+import { scenario as counter } from '../scenarios/store/lessons/counter/scenario.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { list } from './commands/list.ts';
 import { run } from './commands/run.ts';

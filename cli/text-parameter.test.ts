@@ -1,6 +1,6 @@
 /** Text parameters in `run`, `replay` and `diff`. */
 import { expect, it, test } from 'vitest';
-import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
+import { scenario as counter } from '../scenarios/store/lessons/counter/scenario.ts';
 import { randomSpec } from '../scenarios/testing/random/random-spec.ts';
 import { createPicker } from '../scenarios/testing/random/pick.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';

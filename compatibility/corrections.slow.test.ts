@@ -5,7 +5,7 @@ import { readPastedLink } from '../app/routes/teach/editor/pasted-link.ts';
 import { replayLink } from '../cli/commands/replay.ts';
 import type { Terminal } from '../cli/terminal.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
-import { SCENARIOS as LIVE } from '../scenarios/live/scenarios.ts';
+import { SCENARIOS as LIVE } from '../scenarios/live-scenarios.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { formatSource } from '../scripts/update/files.ts';
 import { CORRECTIONS } from '../sim-core/lesson/corrections.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
-import { SCENARIOS as LIVE } from '../scenarios/live/scenarios.ts';
+import { SCENARIOS as LIVE } from '../scenarios/live-scenarios.ts';
 import { withCachedBuilds } from '../scenarios/testing/cached-builds.ts';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';

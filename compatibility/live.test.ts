@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { SCENARIOS } from '../scenarios/live/scenarios.ts';
-import { unwrap } from '../scenarios/live/testing/play.ts';
+import { SCENARIOS } from '../scenarios/live-scenarios.ts';
+import { unwrap } from '../scenarios/shared/live/testing/play.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
 import { parseLink } from '../sim-core/spec/schema.ts';

@@ -15,7 +15,7 @@ import {
 } from './page-actions.ts';
 
 const LESSON = '#/classics/lamport-clocks?variant=max-plus-one&seed=1';
-const FILE = readFileSync('scenarios/classics/lamport-clocks/protocol.ts', 'utf8');
+const FILE = readFileSync('scenarios/classics/lessons/lamport-clocks/protocol.ts', 'utf8');
 const SOURCE = FILE.replace(/\n {2}\/\/ The lesson\. [^]*/, '});\n');
 const VIOLATION = /a → b implies L\(a\) < L\(b\)” is false/;
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { crash, heal, isolate, pause, restart, resume } from '../sim-core/network/faults.ts';
 import { SCENARIOS } from './all.ts';
-import { SCENARIOS as LIVE } from './live/scenarios.ts';
+import { SCENARIOS as LIVE } from './live-scenarios.ts';
 import { runDiagnosed, runEdits } from './testing/diagnosed-run.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
 

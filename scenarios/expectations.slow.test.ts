@@ -5,7 +5,7 @@ import { run } from '../sim-core/run/run.ts';
 import { SCENARIOS } from './all.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { isSolved } from './testing/sweep/goal.ts';
-import { drop } from './vocabulary.ts';
+import { drop } from './shared/vocabulary.ts';
 
 describe('the catalogue', () => {
   it('lists the lessons of all scenarios in the same order', () => {

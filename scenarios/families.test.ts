@@ -76,7 +76,7 @@ describe('validation reports a mistake and its file for', () => {
     const text = { name: 'who', title: 'Who', unit: 'text', most: 20, usual: '' } as const;
     expect(validateLesson({ parameters: [text, { ...text, usual: 'a'.repeat(20) }] })).toEqual([]);
     expect(validateLesson({ parameters: [{ ...text, most: 201 }] })).toEqual([
-      'scenarios/raft/election/lesson.ts: the text parameter “who” can have at most 200 characters',
+      'scenarios/raft/lessons/election/lesson.ts: the text parameter “who” can have at most 200 characters',
     ]);
     expect(validateLesson({ parameters: [{ ...text, usual: 'a\n' }] })).toEqual([
       expect.stringMatching(/the text parameter “who” .*line breaks/),
@@ -87,7 +87,7 @@ describe('validation reports a mistake and its file for', () => {
     const way = { name: 'way', title: 'Way', unit: 'choice', least: 1, most: 3, usual: 1 } as const;
     const choices = ['by sea', 'by air', 'by land'];
     const outcomes = { parameter: 'way', claim: 'split-vote', title: 'How often' };
-    const lesson = 'scenarios/raft/election/lesson.ts';
+    const lesson = 'scenarios/raft/lessons/election/lesson.ts';
     expect(validateLesson({ parameters: [{ ...way, choices }], outcomes })).toEqual([]);
     expect(validateLesson({ parameters: [way] })).toEqual([`${lesson}: “way” has no choices`]);
     expect(validateLesson({ parameters: [{ ...way, unit: 'ms', choices }] })).toEqual([
@@ -129,7 +129,7 @@ describe('validation reports a mistake and its file for', () => {
 
   it('a source that is not among the family’s documents', () => {
     expect(validateLesson({ source: { document: 'hearsay', where: '' } })).toEqual([
-      'scenarios/raft/election/lesson.ts: the source “hearsay” is not one of the family’s ' +
+      'scenarios/raft/lessons/election/lesson.ts: the source “hearsay” is not one of the family’s ' +
         'documents',
     ]);
   });

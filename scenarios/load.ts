@@ -6,7 +6,7 @@ import { isLiveId } from '../sim-core/lesson/live.ts';
 import { isModelId } from '../sim-core/lesson/model-id.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import type { Settings } from '../sim-core/spec/spec.ts';
-import { loadLiveScenariosFor } from './live/load.ts';
+import { loadLiveScenariosFor } from './load-live.ts';
 import { LOADERS } from './loaders.ts';
 
 /**
@@ -33,7 +33,7 @@ export async function loadModelScenarios(): Promise<readonly Scenario[]> {
 
 /** Loads the live clusters, which no list of lessons contains either. */
 export async function loadLiveScenarios(): Promise<readonly Scenario[]> {
-  return (await import('./live/scenarios.ts')).SCENARIOS;
+  return (await import('./live-scenarios.ts')).SCENARIOS;
 }
 
 async function loadAvailable(): Promise<readonly Scenario[]> {

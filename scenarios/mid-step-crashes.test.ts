@@ -6,8 +6,8 @@ import { crashAfter } from '../sim-core/testing/crash-after.ts';
 import { findCorrections } from '../sim-core/lesson/corrections.ts';
 import { restart } from '../sim-core/network/faults.ts';
 import { run } from '../sim-core/run/run.ts';
-import { SCENARIOS as LIVE } from './live/scenarios.ts';
-import { scenario } from './rpc/executed-twice/scenario.ts';
+import { SCENARIOS as LIVE } from './live-scenarios.ts';
+import { scenario } from './rpc/lessons/executed-twice/scenario.ts';
 import { explainEdits, runDiagnosed, runEdits } from './testing/diagnosed-run.ts';
 import { faultAt, reboot } from './testing/run-edited.ts';
 

@@ -6,7 +6,7 @@ import { loadSource } from '../sim-core/testing/user-protocol.ts';
 import { SCENARIOS as MODELS } from './models/scenarios.ts';
 import { LessonRuns } from './testing/sweep/lesson-runs.ts';
 import { findWrongRates } from './testing/sweep/rates.ts';
-import { sometimes } from './vocabulary.ts';
+import { sometimes } from './shared/vocabulary.ts';
 
 it.each(chooseShare('models', MODELS))('$lesson.id states the right rates', (scenario) => {
   expect(findWrongRates(new LessonRuns(scenario))).toEqual([]);

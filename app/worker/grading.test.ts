@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ok } from '../../sim-core/base/result.ts';
 import { gradeUnsolved } from '../../sim-core/teaching/grade.ts';
-import { scenario as putVersusUpdate } from '../../scenarios/store/put-versus-update/scenario.ts';
+import { scenario as putVersusUpdate } from '../../scenarios/store/lessons/put-versus-update/scenario.ts';
 import { describeMachines } from './machines.ts';
 import { loadScenarios, gradeAttempt, toGradeResponse } from './grading.ts';
 

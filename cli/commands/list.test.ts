@@ -1,6 +1,6 @@
 /** `lightcone list`: a lesson's concept and setting. */
 import { expect, it } from 'vitest';
-import { lesson } from '../../scenarios/store/counter/lesson.ts';
+import { lesson } from '../../scenarios/store/lessons/counter/lesson.ts';
 import { list } from './list.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };

@@ -2,7 +2,7 @@
 import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
 import { CARDS } from '../../scenarios/cards.ts';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
-import { LIVE_CARDS } from '../../scenarios/live/live-cards.ts';
+import { LIVE_CARDS } from '../../scenarios/live-cards.ts';
 import { MODEL_CARDS } from '../../scenarios/models/model-cards.ts';
 import { suggest } from '../../sim-core/base/nearest.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';

@@ -1,8 +1,8 @@
 /** “Save as a test” and the fixture `scenario` together: a saved test repeats its run exactly. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { SCENARIOS } from '../../scenarios/live/scenarios.ts';
-import { createDraw, playAtRandom, startLive } from '../../scenarios/live/testing/play.ts';
+import { SCENARIOS } from '../../scenarios/live-scenarios.ts';
+import { createDraw, playAtRandom, startLive } from '../../scenarios/shared/live/testing/play.ts';
 import { writeSavedTest } from '../../sim-core/run/live/saved-test.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { unwrap } from '../input-error.ts';

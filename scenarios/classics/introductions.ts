@@ -1,7 +1,7 @@
 /** How Paxos and two-phase commit work, with one proposal and one transaction. */
 import type { Pattern } from '../../sim-core/kernel/pattern.ts';
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 const paxos: Introduction = {
   title: 'Paxos',

@@ -2,7 +2,7 @@
  * A single lecture with one theme: every component follows its rules, and the system still fails.
  */
 import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 export const NINETY_MINUTES: Pack = {
   id: 'ninety-minutes',

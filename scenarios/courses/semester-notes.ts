@@ -2,7 +2,7 @@
  * The semester course's note on each lesson. Students see a note before they answer, so it says
  * what to ask or look for, and never what happens.
  */
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 export const NOTES: Readonly<Record<string, string>> = {
   'store/client-order': prose`Ask what order means for calls that overlap. Compare the order of

@@ -4,7 +4,7 @@
  * week has one kind of fault.
  */
 import type { Pack, SketchStep, Step } from '../../sim-core/teaching/pack.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 import { NOTES } from './semester-notes.ts';
 import { CLOCK_SKETCHES, CONSISTENCY_SKETCHES, CUT_SKETCHES, RAFT_SKETCHES } from './sketches.ts';
 

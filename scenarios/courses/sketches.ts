@@ -1,6 +1,6 @@
 /** The sketches of the built-in courses. `docs/guide/semester.md` has the typed ones' answers. */
 import type { SketchStep } from '../../sim-core/teaching/pack.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 import { DIAGRAM_SET, HISTORY_SET, LOGS_SET } from './sketch-sets.ts';
 
 export const CLOCK_SKETCHES: readonly SketchStep[] = [

@@ -1,6 +1,6 @@
 /** The weeks of the syllabus course, with a note on each lesson that the semester course lacks. */
 import type { SketchStep } from '../../sim-core/teaching/pack.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 import { CLOCK_SKETCHES, CONSISTENCY_SKETCHES, CUT_SKETCHES, RAFT_SKETCHES } from './sketches.ts';
 
 export interface Week {

@@ -1,6 +1,6 @@
 /** A fourteen-week course in the order of a typical university syllabus. */
 import type { Pack, Step } from '../../sim-core/teaching/pack.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 import { NOTES } from './semester-notes.ts';
 import { CLASSIC_NOTES, WEEKS, type Week } from './syllabus-weeks.ts';
 

@@ -1,7 +1,7 @@
 /** The family's sources and display names. Its live cluster loads them without the lessons. */
 import type { FamilyInfo } from '../../sim-core/lesson/family.ts';
 import { FAULT_MODEL } from './fault-model.ts';
-import { LABELS } from './labels.ts';
+import { LABELS } from './lessons/labels.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'kvs',

@@ -7,8 +7,8 @@ import {
   OURS,
   TCP_NEVER_DUPLICATES,
 } from '../../sim-core/lesson/fault-model.ts';
-import { TCP_DISCARDS_NOTHING } from '../tcp-assumption.ts';
-import { prose } from '../vocabulary.ts';
+import { TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
+import { prose } from '../shared/vocabulary.ts';
 import {
   findLateSubscription,
   findLostCommit,

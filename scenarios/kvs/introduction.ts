@@ -1,6 +1,6 @@
 /** How the KVS works: a watch, and a commit that reaches it through the leader. */
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 const limit = { about: 'power.limit' };
 

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
 import { crash, pause } from '../../sim-core/network/faults.ts';
 import { drop, reboot, runEdited } from '../testing/run-edited.ts';
-import { scenario as lease } from './lease/scenario.ts';
-import { scenario as readersWriter } from './readers-writer/scenario.ts';
+import { scenario as lease } from './lessons/lease/scenario.ts';
+import { scenario as readersWriter } from './lessons/readers-writer/scenario.ts';
 
 it('loses an update if Redis restarts, which fencing assumes that it does not', () => {
   const { violated } = runEdited(lease, 'all-checked', reboot('Redis', 28.907, 50));

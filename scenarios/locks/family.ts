@@ -1,8 +1,8 @@
 /** Family definition: title, lessons and trace guide. */
 import type { Family } from '../../sim-core/lesson/family.ts';
-import { DECISION, PYTHON, RWLOCK } from './documents.ts';
+import { DECISION, PYTHON, RWLOCK } from './lessons/documents.ts';
 import { FAULT_MODEL } from './fault-model.ts';
-import { LABELS } from './labels.ts';
+import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {

@@ -2,16 +2,16 @@
 import { scenariosOf } from '../../sim-core/lesson/scenario.ts';
 import type { SearchesByLesson } from '../../sim-core/lesson/stored-search.ts';
 import { FAMILY } from './family.ts';
-import { scenario as doublePromoteScenario } from './double-promote/scenario.ts';
-import { scenario as leaseScenario } from './lease/scenario.ts';
-import { scenario as lockOrderScenario } from './lock-order/scenario.ts';
-import { scenario as readersWriterScenario } from './readers-writer/scenario.ts';
-import { scenario as reentrantScenario } from './reentrant/scenario.ts';
-import doublePromoteSearch from './double-promote/searched.json' with { type: 'json' };
-import leaseSearch from './lease/searched.json' with { type: 'json' };
-import lockOrderSearch from './lock-order/searched.json' with { type: 'json' };
-import readersWriterSearch from './readers-writer/searched.json' with { type: 'json' };
-import reentrantSearch from './reentrant/searched.json' with { type: 'json' };
+import { scenario as doublePromoteScenario } from './lessons/double-promote/scenario.ts';
+import { scenario as leaseScenario } from './lessons/lease/scenario.ts';
+import { scenario as lockOrderScenario } from './lessons/lock-order/scenario.ts';
+import { scenario as readersWriterScenario } from './lessons/readers-writer/scenario.ts';
+import { scenario as reentrantScenario } from './lessons/reentrant/scenario.ts';
+import doublePromoteSearch from './lessons/double-promote/searched.json' with { type: 'json' };
+import leaseSearch from './lessons/lease/searched.json' with { type: 'json' };
+import lockOrderSearch from './lessons/lock-order/searched.json' with { type: 'json' };
+import readersWriterSearch from './lessons/readers-writer/searched.json' with { type: 'json' };
+import reentrantSearch from './lessons/reentrant/searched.json' with { type: 'json' };
 
 // A JSON import widens literal types. The files are written from values of this type.
 const SEARCHED = {

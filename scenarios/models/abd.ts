@@ -14,9 +14,9 @@ import {
   update,
   when,
 } from '../../sim-core/kernel/machine.ts';
-import { PORTED_FAULT_MODEL } from './fault-model.ts';
-import type { Model, NodeSet } from './model.ts';
-import { NOT_ENABLED } from './not-enabled.ts';
+import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
+import type { Model, NodeSet } from './define/model.ts';
+import { NOT_ENABLED } from './define/not-enabled.ts';
 import { isBefore, createRegisterModel, REGISTER_GUIDE, STATERIGHT } from './register-clients.ts';
 import type { ServerConfig, Get, Put, Stamp, Value } from './register-clients.ts';
 

@@ -3,7 +3,7 @@ import { abd } from './abd.ts';
 import { changRoberts } from './chang-roberts.ts';
 import { election } from './election.ts';
 import { lamportMutex } from './lamport-mutex.ts';
-import type { Model } from './model.ts';
+import type { Model } from './define/model.ts';
 import { paxosRegister } from './paxos-register.ts';
 import { mcPaxos, paxos } from './paxos.ts';
 import { transactionCommit } from './transaction-commit.ts';

@@ -14,9 +14,15 @@
  */
 import { defineMachine, fact, send, update } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
-import { PORTED_FAULT_MODEL } from './fault-model.ts';
-import { becomes, invariant } from './invariant.ts';
-import { EXAMPLES, numberedNames, MODEL_DEFAULTS, spontaneous, type Model } from './model.ts';
+import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
+import { becomes, invariant } from './define/invariant.ts';
+import {
+  EXAMPLES,
+  numberedNames,
+  MODEL_DEFAULTS,
+  spontaneous,
+  type Model,
+} from './define/model.ts';
 
 type Process = { readonly initiator: boolean; readonly state: 'cand' | 'lost' | 'won' };
 type Token = { readonly type: 'id'; readonly id: number };

@@ -4,13 +4,10 @@
  */
 import { ok } from '../../sim-core/base/result.ts';
 import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
-import {
-  oneLeader,
-  twoLeadersInATerm,
-} from '../../sim-core/protocols/raft/claims/election-claims.ts';
-import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { serverNames, DEFAULT_TIMES } from '../raft/cluster.ts';
-import { MODEL_DEFAULTS, type Model } from './model.ts';
+import { oneLeader, twoLeadersInATerm } from '../raft/protocol/claims/election-claims.ts';
+import { raftServer, register } from '../raft/protocol/index.ts';
+import { serverNames, DEFAULT_TIMES } from '../raft/lessons/cluster.ts';
+import { MODEL_DEFAULTS, type Model } from './define/model.ts';
 
 export const election: Model = {
   id: 'models/election',

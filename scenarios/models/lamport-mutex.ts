@@ -16,8 +16,8 @@ import {
   when,
 } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
-import { PORTED_FAULT_MODEL } from './fault-model.ts';
-import { becomes, invariant } from './invariant.ts';
+import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
+import { becomes, invariant } from './define/invariant.ts';
 import {
   EXAMPLES,
   numberedNames,
@@ -25,8 +25,8 @@ import {
   spontaneous,
   type Model,
   type NodeSet,
-} from './model.ts';
-import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
+} from './define/model.ts';
+import { isNotEnabled, NOT_ENABLED } from './define/not-enabled.ts';
 
 type Process = {
   readonly clock: number;

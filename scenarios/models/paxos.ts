@@ -20,8 +20,8 @@ import {
   when,
 } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
-import { PORTED_FAULT_MODEL } from './fault-model.ts';
-import { becomes, invariant } from './invariant.ts';
+import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
+import { becomes, invariant } from './define/invariant.ts';
 import {
   EXAMPLES,
   numberedNames,
@@ -29,7 +29,7 @@ import {
   spontaneous,
   type Model,
   type NodeSet,
-} from './model.ts';
+} from './define/model.ts';
 
 /** Ballots are numbered from 0, and -1 means none. */
 type Vote = { readonly bal: number; readonly val: string };

@@ -12,8 +12,8 @@ import { begin, defineMachine, end, send } from '../../sim-core/kernel/machine.t
 import { defineNode, definePart, type NodeSpec, type Part } from '../../sim-core/kernel/part.ts';
 import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
-import { numberedNames, MODEL_DEFAULTS } from './model.ts';
-import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
+import { numberedNames, MODEL_DEFAULTS } from './define/model.ts';
+import { isNotEnabled, NOT_ENABLED } from './define/not-enabled.ts';
 
 export const STATERIGHT = 'github.com/stateright/stateright';
 

@@ -11,8 +11,8 @@ import type { MinimalModel, Parameters, Scenario } from '../../sim-core/lesson/s
 import { FAMILY as locks } from '../locks/family.ts';
 import { FAMILY as raft } from '../raft/family.ts';
 import { FAMILY as ring } from '../ring/family.ts';
-import { holds, sometimes, TOO_RARE_FOR_SEEDS } from '../vocabulary.ts';
-import { MAX_SIZE, type Model, type ModelVariant } from './model.ts';
+import { holds, sometimes, TOO_RARE_FOR_SEEDS } from '../shared/vocabulary.ts';
+import { MAX_SIZE, type Model, type ModelVariant } from './define/model.ts';
 
 export function toScenario(model: Model): Scenario {
   const build = (variant: string, { size }: Parameters = {}): MinimalModel =>

@@ -10,8 +10,8 @@
 import { ms } from '../../sim-core/base/time.ts';
 import { defineMachine, fact, setTimer, update, when } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
-import { PORTED_FAULT_MODEL } from './fault-model.ts';
-import { becomes, invariant } from './invariant.ts';
+import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
+import { becomes, invariant } from './define/invariant.ts';
 import {
   EXAMPLES,
   numberedNames,
@@ -19,7 +19,7 @@ import {
   MODEL_DEFAULTS,
   spontaneous,
   type Model,
-} from './model.ts';
+} from './define/model.ts';
 
 type RmState = 'working' | 'prepared' | 'committed' | 'aborted';
 type Managers = { readonly rmState: { readonly [rm: string]: RmState } };

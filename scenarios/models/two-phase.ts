@@ -17,8 +17,8 @@ import {
   when,
 } from '../../sim-core/kernel/machine.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
-import { PORTED_FAULT_MODEL } from './fault-model.ts';
-import { becomes } from './invariant.ts';
+import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
+import { becomes } from './define/invariant.ts';
 import {
   EXAMPLES,
   numberedNames,
@@ -26,7 +26,7 @@ import {
   spontaneous,
   type Model,
   type NodeSet,
-} from './model.ts';
+} from './define/model.ts';
 import { consistent, GRAY_AND_LAMPORT } from './transaction-commit.ts';
 
 type Tm = { readonly tmPrepared: NodeSet };

@@ -1,9 +1,9 @@
 /** The `proxy` lesson family: its description, lessons and trace guide. */
 import type { Family } from '../../sim-core/lesson/family.ts';
-import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
-import { COMMUNICATION, SOURCE } from './documents.ts';
+import { SOCKETS, ZEROMQ_WORDS } from '../shared/zeromq-words.ts';
+import { COMMUNICATION, SOURCE } from './lessons/documents.ts';
 import { FAULT_MODEL } from './fault-model.ts';
-import { LABELS } from './labels.ts';
+import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
 
 /** States hidden on the lanes, because the operation bars already show calls and work. */

@@ -1,8 +1,8 @@
 /** Family definition: title, sources, lessons and display names. */
 import type { Family } from '../../sim-core/lesson/family.ts';
-import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
+import { SOCKETS, ZEROMQ_WORDS } from '../shared/zeromq-words.ts';
 import { FAULT_MODEL } from './fault-model.ts';
-import { LABELS } from './labels.ts';
+import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {

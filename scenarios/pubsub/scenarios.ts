@@ -2,11 +2,11 @@
 import { scenariosOf } from '../../sim-core/lesson/scenario.ts';
 import type { SearchesByLesson } from '../../sim-core/lesson/stored-search.ts';
 import { FAMILY } from './family.ts';
-import { scenario as blockingSubscriberScenario } from './blocking-subscriber/scenario.ts';
-import { scenario as slowJoinerScenario } from './slow-joiner/scenario.ts';
-import { scenario as slowSubscriberScenario } from './slow-subscriber/scenario.ts';
-import slowJoinerSearch from './slow-joiner/searched.json' with { type: 'json' };
-import slowSubscriberSearch from './slow-subscriber/searched.json' with { type: 'json' };
+import { scenario as blockingSubscriberScenario } from './lessons/blocking-subscriber/scenario.ts';
+import { scenario as slowJoinerScenario } from './lessons/slow-joiner/scenario.ts';
+import { scenario as slowSubscriberScenario } from './lessons/slow-subscriber/scenario.ts';
+import slowJoinerSearch from './lessons/slow-joiner/searched.json' with { type: 'json' };
+import slowSubscriberSearch from './lessons/slow-subscriber/searched.json' with { type: 'json' };
 
 // A JSON import widens literal types. The files are written from values of this type.
 const SEARCHED = {

@@ -1,11 +1,11 @@
 /** Manifest and trace guide of the FlowKit family. */
 import type { Family } from '../../sim-core/lesson/family.ts';
-import { COMPUTED } from '../../sim-core/protocols/flowkit/claim-words.ts';
+import { COMPUTED } from './protocol/claims/claim-words.ts';
 import type { Names } from '../../sim-core/trace/guide.ts';
-import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
-import { DECISION, FLOWKIT } from './documents.ts';
+import { SOCKETS, ZEROMQ_WORDS } from '../shared/zeromq-words.ts';
+import { DECISION, FLOWKIT } from './lessons/documents.ts';
 import { FAULT_MODEL } from './fault-model.ts';
-import { LABELS } from './labels.ts';
+import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
 
 const FINAL_STATES = ['completed', 'errored', 'cancelled'];

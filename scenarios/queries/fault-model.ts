@@ -10,8 +10,8 @@ import {
   type Assumption,
   type FaultModel,
 } from '../../sim-core/lesson/fault-model.ts';
-import { TCP_DISCARDS_NOTHING } from '../tcp-assumption.ts';
-import { DECISION, FLOWKIT } from './documents.ts';
+import { TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
+import { DECISION, FLOWKIT } from './lessons/documents.ts';
 import {
   findFailedStatement,
   findLostRequest,

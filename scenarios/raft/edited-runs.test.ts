@@ -8,7 +8,7 @@ import { runCluster } from '../../sim-core/run/run.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import type { PartialSpec } from '../../sim-core/spec/schema.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
-import { drop } from '../vocabulary.ts';
+import { drop } from '../shared/vocabulary.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 it('does not take an isolated follower for the lesson’s partition', () => {

@@ -5,10 +5,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
-import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { searchInterleavings } from '../../sim-core/protocols/raft/testing/interleavings.ts';
+import { raftServer, register } from './protocol/index.ts';
+import { searchInterleavings } from './protocol/testing/interleavings.ts';
 import { isDeep } from '../../sim-core/testing/depth.ts';
-import { DEFAULT_TIMES } from './cluster.ts';
+import { DEFAULT_TIMES } from './lessons/cluster.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 const ALL = ['S1', 'S2', 'S3', 'S4'];

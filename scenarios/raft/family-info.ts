@@ -1,9 +1,9 @@
 /** The family's sources and display names. Its live cluster loads them without the lessons. */
 import type { FamilyInfo } from '../../sim-core/lesson/family.ts';
-import { DOCUMENT } from '../ring/document.ts';
-import { RAFT_SAYS, RAFT_STEPS, RAFT_TIMERS, RAFT_VALUES } from '../raft-words.ts';
+import { DOCUMENT } from '../shared/ring-document.ts';
+import { RAFT_SAYS, RAFT_STEPS, RAFT_TIMERS, RAFT_VALUES } from './protocol/words.ts';
 import { FAULT_MODEL } from './fault-model.ts';
-import { LABELS } from './labels.ts';
+import { LABELS } from './lessons/labels.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'raft',

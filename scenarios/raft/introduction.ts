@@ -1,7 +1,7 @@
 /** How Raft works: one election and one replicated write. */
 import type { Pattern } from '../../sim-core/kernel/pattern.ts';
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 const entry = { index: 2 };
 const appended: Pattern = { kind: 'fact', type: 'appended', node: 'S2', data: entry };

@@ -5,10 +5,10 @@
 import { expect, it } from 'vitest';
 import type { Range } from '../../sim-core/base/integers.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
+import { raftServer, register } from './protocol/index.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
-import { serverNames } from './cluster.ts';
-import { scenario as election } from './election/scenario.ts';
+import { serverNames } from './lessons/cluster.ts';
+import { scenario as election } from './lessons/election/scenario.ts';
 
 const RUNS = 40;
 

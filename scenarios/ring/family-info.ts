@@ -1,9 +1,9 @@
 /** The family's sources and display names. Its live cluster loads them without the lessons. */
 import type { FamilyInfo } from '../../sim-core/lesson/family.ts';
-import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
-import { DOCUMENT } from './document.ts';
+import { RAFT_SAYS, RAFT_STEPS } from '../raft/protocol/words.ts';
+import { DOCUMENT } from '../shared/ring-document.ts';
 import { FAULT_MODEL } from './fault-model.ts';
-import { LABELS } from './labels.ts';
+import { LABELS } from './lessons/labels.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'ring',

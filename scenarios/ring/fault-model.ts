@@ -8,7 +8,7 @@ import {
   type Assumption,
   type FaultModel,
 } from '../../sim-core/lesson/fault-model.ts';
-import { DOCUMENT } from './document.ts';
+import { DOCUMENT } from '../shared/ring-document.ts';
 import {
   findCrashedRunner,
   findLiveDrop,

@@ -1,7 +1,7 @@
 /** How the ring works: members run their jobs, and a fourth member joins in three phases. */
 import type { Pattern } from '../../sim-core/kernel/pattern.ts';
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 export const introduction: Introduction = {
   title: 'The ring',

@@ -2,24 +2,24 @@
 import { scenariosOf } from '../../sim-core/lesson/scenario.ts';
 import type { SearchesByLesson } from '../../sim-core/lesson/stored-search.ts';
 import { FAMILY } from './family.ts';
-import { scenario as falseSuspicionScenario } from './false-suspicion/scenario.ts';
-import { scenario as jobUnderLockScenario } from './job-under-lock/scenario.ts';
-import { scenario as jobsScenario } from './jobs/scenario.ts';
-import { scenario as lostReleaseScenario } from './lost-release/scenario.ts';
-import { scenario as masterDiesScenario } from './master-dies/scenario.ts';
-import { scenario as memberDiesScenario } from './member-dies/scenario.ts';
-import { scenario as resizeScenario } from './resize/scenario.ts';
-import { scenario as slowJoinerScenario } from './slow-joiner/scenario.ts';
-import { scenario as staleAckScenario } from './stale-ack/scenario.ts';
-import falseSuspicionSearch from './false-suspicion/searched.json' with { type: 'json' };
-import jobUnderLockSearch from './job-under-lock/searched.json' with { type: 'json' };
-import jobsSearch from './jobs/searched.json' with { type: 'json' };
-import lostReleaseSearch from './lost-release/searched.json' with { type: 'json' };
-import masterDiesSearch from './master-dies/searched.json' with { type: 'json' };
-import memberDiesSearch from './member-dies/searched.json' with { type: 'json' };
-import resizeSearch from './resize/searched.json' with { type: 'json' };
-import slowJoinerSearch from './slow-joiner/searched.json' with { type: 'json' };
-import staleAckSearch from './stale-ack/searched.json' with { type: 'json' };
+import { scenario as falseSuspicionScenario } from './lessons/false-suspicion/scenario.ts';
+import { scenario as jobUnderLockScenario } from './lessons/job-under-lock/scenario.ts';
+import { scenario as jobsScenario } from './lessons/jobs/scenario.ts';
+import { scenario as lostReleaseScenario } from './lessons/lost-release/scenario.ts';
+import { scenario as masterDiesScenario } from './lessons/master-dies/scenario.ts';
+import { scenario as memberDiesScenario } from './lessons/member-dies/scenario.ts';
+import { scenario as resizeScenario } from './lessons/resize/scenario.ts';
+import { scenario as slowJoinerScenario } from './lessons/slow-joiner/scenario.ts';
+import { scenario as staleAckScenario } from './lessons/stale-ack/scenario.ts';
+import falseSuspicionSearch from './lessons/false-suspicion/searched.json' with { type: 'json' };
+import jobUnderLockSearch from './lessons/job-under-lock/searched.json' with { type: 'json' };
+import jobsSearch from './lessons/jobs/searched.json' with { type: 'json' };
+import lostReleaseSearch from './lessons/lost-release/searched.json' with { type: 'json' };
+import masterDiesSearch from './lessons/master-dies/searched.json' with { type: 'json' };
+import memberDiesSearch from './lessons/member-dies/searched.json' with { type: 'json' };
+import resizeSearch from './lessons/resize/searched.json' with { type: 'json' };
+import slowJoinerSearch from './lessons/slow-joiner/searched.json' with { type: 'json' };
+import staleAckSearch from './lessons/stale-ack/searched.json' with { type: 'json' };
 
 // A JSON import widens literal types. The files are written from values of this type.
 const SEARCHED = {

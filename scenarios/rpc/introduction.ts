@@ -1,6 +1,6 @@
 /** How RPC works: two clients connect to a server, and each makes one call. */
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 export const introduction: Introduction = {
   title: 'Remote procedure calls',

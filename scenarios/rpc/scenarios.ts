@@ -2,24 +2,24 @@
 import { scenariosOf } from '../../sim-core/lesson/scenario.ts';
 import type { SearchesByLesson } from '../../sim-core/lesson/stored-search.ts';
 import { FAMILY } from './family.ts';
-import { scenario as blockedForeverScenario } from './blocked-forever/scenario.ts';
-import { scenario as callCycleScenario } from './call-cycle/scenario.ts';
-import { scenario as executedTwiceScenario } from './executed-twice/scenario.ts';
-import { scenario as oneAtATimeScenario } from './one-at-a-time/scenario.ts';
-import { scenario as openDoorScenario } from './open-door/scenario.ts';
-import { scenario as paranoidPirateScenario } from './paranoid-pirate/scenario.ts';
-import { scenario as reconnectScenario } from './reconnect/scenario.ts';
-import { scenario as retryStormScenario } from './retry-storm/scenario.ts';
-import { scenario as shouldYouUseThisScenario } from './should-you-use-this/scenario.ts';
-import blockedForeverSearch from './blocked-forever/searched.json' with { type: 'json' };
-import callCycleSearch from './call-cycle/searched.json' with { type: 'json' };
-import executedTwiceSearch from './executed-twice/searched.json' with { type: 'json' };
-import oneAtATimeSearch from './one-at-a-time/searched.json' with { type: 'json' };
-import openDoorSearch from './open-door/searched.json' with { type: 'json' };
-import paranoidPirateSearch from './paranoid-pirate/searched.json' with { type: 'json' };
-import reconnectSearch from './reconnect/searched.json' with { type: 'json' };
-import retryStormSearch from './retry-storm/searched.json' with { type: 'json' };
-import shouldYouUseThisSearch from './should-you-use-this/searched.json' with { type: 'json' };
+import { scenario as blockedForeverScenario } from './lessons/blocked-forever/scenario.ts';
+import { scenario as callCycleScenario } from './lessons/call-cycle/scenario.ts';
+import { scenario as executedTwiceScenario } from './lessons/executed-twice/scenario.ts';
+import { scenario as oneAtATimeScenario } from './lessons/one-at-a-time/scenario.ts';
+import { scenario as openDoorScenario } from './lessons/open-door/scenario.ts';
+import { scenario as paranoidPirateScenario } from './lessons/paranoid-pirate/scenario.ts';
+import { scenario as reconnectScenario } from './lessons/reconnect/scenario.ts';
+import { scenario as retryStormScenario } from './lessons/retry-storm/scenario.ts';
+import { scenario as shouldYouUseThisScenario } from './lessons/should-you-use-this/scenario.ts';
+import blockedForeverSearch from './lessons/blocked-forever/searched.json' with { type: 'json' };
+import callCycleSearch from './lessons/call-cycle/searched.json' with { type: 'json' };
+import executedTwiceSearch from './lessons/executed-twice/searched.json' with { type: 'json' };
+import oneAtATimeSearch from './lessons/one-at-a-time/searched.json' with { type: 'json' };
+import openDoorSearch from './lessons/open-door/searched.json' with { type: 'json' };
+import paranoidPirateSearch from './lessons/paranoid-pirate/searched.json' with { type: 'json' };
+import reconnectSearch from './lessons/reconnect/searched.json' with { type: 'json' };
+import retryStormSearch from './lessons/retry-storm/searched.json' with { type: 'json' };
+import shouldYouUseThisSearch from './lessons/should-you-use-this/searched.json' with { type: 'json' };
 
 // A JSON import widens literal types. The files are written from values of this type.
 const SEARCHED = {

@@ -6,7 +6,7 @@ import { crash, pause, restart, resume, THAT_NODE } from '../../sim-core/network
 import { run } from '../../sim-core/run/run.ts';
 import type { Fault, Intervention, RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
-import { drop } from '../vocabulary.ts';
+import { drop } from '../shared/vocabulary.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 /** `run` is the lesson, the variant and the seed. */

@@ -1,6 +1,6 @@
 /** How the store works: two clients write and read one key, in turn. */
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
-import { prose } from '../vocabulary.ts';
+import { prose } from '../shared/vocabulary.ts';
 
 export const introduction: Introduction = {
   title: 'The key-value store',

@@ -13,12 +13,12 @@ import { createScheduler } from '../../sim-core/kernel/enumerate-interleavings.t
 import { standardStepper } from '../../sim-core/kernel/stepper.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { scenario as migrationHole } from './migration-hole/scenario.ts';
-import { scenario as oneCopy } from './one-copy/scenario.ts';
-import { scenario as replicaRead } from './replica-read/scenario.ts';
-import { scenario as ringLookup } from './ring-lookup/scenario.ts';
-import { scenario as splitRing } from './split-ring/scenario.ts';
-import { scenario as unlessOtherwiseNoted } from './unless-otherwise-noted/scenario.ts';
+import { scenario as migrationHole } from './lessons/migration-hole/scenario.ts';
+import { scenario as oneCopy } from './lessons/one-copy/scenario.ts';
+import { scenario as replicaRead } from './lessons/replica-read/scenario.ts';
+import { scenario as ringLookup } from './lessons/ring-lookup/scenario.ts';
+import { scenario as splitRing } from './lessons/split-ring/scenario.ts';
+import { scenario as unlessOtherwiseNoted } from './lessons/unless-otherwise-noted/scenario.ts';
 
 const RUNS = 30;
 const CHOICES = 200;

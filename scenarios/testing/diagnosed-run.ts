@@ -6,8 +6,8 @@ import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
 import type { PartialSpec } from '../../sim-core/spec/spec.ts';
 import { SCENARIOS } from '../all.ts';
-import { SCENARIOS as LIVE } from '../live/scenarios.ts';
-import { unwrap } from '../live/testing/play.ts';
+import { SCENARIOS as LIVE } from '../live-scenarios.ts';
+import { unwrap } from '../shared/live/testing/play.ts';
 
 export function runDiagnosed(
   scenarios: readonly Scenario[],

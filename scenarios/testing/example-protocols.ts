@@ -4,7 +4,7 @@ import type { Assumption } from '../../sim-core/lesson/fault-model.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { readText } from '../../sim-core/testing/repository.ts';
 import { loadSource } from '../../sim-core/testing/user-protocol.ts';
-import { findMissingAcceptors } from '../classics/paxos/fault-model.ts';
+import { findMissingAcceptors } from '../classics/lessons/paxos/fault-model.ts';
 
 type Rule = Omit<Assumption, 'sentence' | 'source' | 'lesson'>;
 

@@ -1,6 +1,6 @@
 /** Test fixture: the counter lesson with a choice parameter and an outcome table. */
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { scenario as counter } from '../store/counter/scenario.ts';
+import { scenario as counter } from '../store/lessons/counter/scenario.ts';
 
 const { lesson } = counter;
 

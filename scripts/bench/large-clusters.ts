@@ -23,19 +23,19 @@ import {
   query,
   type Queries,
   type Step,
-} from '../../sim-core/protocols/flowkit/index.ts';
+} from '../../scenarios/queries/protocol/index.ts';
 import {
   component,
   dispatching,
   iscatter,
   registerTable,
   serving,
-} from '../../sim-core/protocols/maro/index.ts';
-import { pirateQueue, pirateWorker } from '../../sim-core/protocols/pirate/index.ts';
-import { postgres } from '../../sim-core/protocols/postgres/index.ts';
-import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { ring } from '../../sim-core/protocols/ring/index.ts';
-import { rpcClient } from '../../sim-core/protocols/rpc/index.ts';
+} from '../../scenarios/proxy/protocol/index.ts';
+import { pirateQueue, pirateWorker } from '../../scenarios/rpc/protocol/pirate/index.ts';
+import { postgres } from '../../scenarios/queries/protocol/postgres/index.ts';
+import { raftClient, raftServer, register } from '../../scenarios/raft/protocol/index.ts';
+import { ring } from '../../scenarios/ring/protocol/index.ts';
+import { rpcClient } from '../../scenarios/rpc/protocol/index.ts';
 import type { Figures } from './figure.ts';
 import { measureSpeeds, type SeedRunner } from './rounds.ts';
 import { pickSize } from './workload.ts';

@@ -14,7 +14,7 @@ import {
   raftServer,
   register,
   type RaftOptions,
-} from '../../sim-core/protocols/raft/index.ts';
+} from '../../scenarios/raft/protocol/index.ts';
 import type { Figures } from './figure.ts';
 import { pickSize } from './workload.ts';
 

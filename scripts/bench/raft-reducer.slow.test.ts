@@ -10,8 +10,8 @@ import {
   raftClient,
   raftServer,
   type RaftOptions,
-} from '../../sim-core/protocols/raft/index.ts';
-import { runUntimed, untimedOptions } from '../../sim-core/protocols/raft/testing/untimed.ts';
+} from '../../scenarios/raft/protocol/index.ts';
+import { runUntimed, untimedOptions } from '../../scenarios/raft/protocol/testing/untimed.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS, type WorldSpec } from '../../sim-core/kernel/world.ts';
 import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';

@@ -13,9 +13,9 @@ import {
   type StepResult,
   type Stepper,
 } from '../../sim-core/kernel/stepper.ts';
-import { recalledFact, cachedReply } from '../../sim-core/protocols/raft/applying.ts';
-import * as elections from '../../sim-core/protocols/raft/elections.ts';
-import { resolveSettings, type RaftOptions } from '../../sim-core/protocols/raft/index.ts';
+import { recalledFact, cachedReply } from '../../scenarios/raft/protocol/nodes/applying.ts';
+import * as elections from '../../scenarios/raft/protocol/nodes/elections.ts';
+import { resolveSettings, type RaftOptions } from '../../scenarios/raft/protocol/index.ts';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -23,12 +23,12 @@ import type {
   Delivered,
   RequestVote,
   RequestVoteReply,
-} from '../../sim-core/protocols/raft/messages.ts';
-import * as replication from '../../sim-core/protocols/raft/replication.ts';
-import * as rules from '../../sim-core/protocols/raft/rules.ts';
-import { initialServer } from '../../sim-core/protocols/raft/server.machine.ts';
-import type { Server } from '../../sim-core/protocols/raft/server.ts';
-import type { Settings } from '../../sim-core/protocols/raft/settings.ts';
+} from '../../scenarios/raft/protocol/nodes/messages.ts';
+import * as replication from '../../scenarios/raft/protocol/nodes/replication.ts';
+import * as rules from '../../scenarios/raft/protocol/nodes/rules.ts';
+import { initialServer } from '../../scenarios/raft/protocol/nodes/server.machine.ts';
+import type { Server } from '../../scenarios/raft/protocol/nodes/server.ts';
+import type { Settings } from '../../scenarios/raft/protocol/nodes/settings.ts';
 
 /** Steps Raft servers with the reducer, and all other state machines with the standard stepper. */
 export function reducerStepper(options: RaftOptions): Stepper {

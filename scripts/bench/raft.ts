@@ -12,7 +12,7 @@ import { referenceStepper, standardStepper, type Stepper } from '../../sim-core/
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS, type RunOutcome } from '../../sim-core/kernel/world.ts';
 import type { Network } from '../../sim-core/network/rules.ts';
-import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
+import { raftClient, raftServer, register } from '../../scenarios/raft/protocol/index.ts';
 import { getTraceSize, type TraceData } from '../../sim-core/trace/columns.ts';
 import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';

@@ -5,7 +5,7 @@
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { MODELS } from '../../scenarios/models/all.ts';
 import { election } from '../../scenarios/models/election.ts';
-import type { Model } from '../../scenarios/models/model.ts';
+import type { Model } from '../../scenarios/models/define/model.ts';
 import { paxos } from '../../scenarios/models/paxos.ts';
 import { twoPhase } from '../../scenarios/models/two-phase.ts';
 import { searchAll, searchStates } from '../../sim-core/explore/states/search.ts';

@@ -8,7 +8,7 @@ import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS } from '../../sim-core/kernel/world.ts';
 import { getParameters, run } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { scenario as putVersusUpdate } from '../../scenarios/store/put-versus-update/scenario.ts';
+import { scenario as putVersusUpdate } from '../../scenarios/store/lessons/put-versus-update/scenario.ts';
 import type { Figures } from './figure.ts';
 import { measureSpeeds, type SeedRunner } from './rounds.ts';
 

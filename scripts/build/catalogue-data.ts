@@ -2,7 +2,7 @@
 import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
 import * as cards from '../../scenarios/cards.ts';
 import * as challenges from '../../scenarios/challenges/all.ts';
-import * as live from '../../scenarios/live/live-cards.ts';
+import * as live from '../../scenarios/live-cards.ts';
 import * as models from '../../scenarios/models/model-cards.ts';
 import * as readings from '../../scenarios/readings.ts';
 
@@ -11,6 +11,6 @@ export const DATA: Readonly<Record<string, Readonly<Record<string, unknown>>>> =
   '/scenarios/challenges/all.ts': challenges,
   '/scenarios/readings.ts': readings,
   '/scenarios/assignments/all.ts?data': { ASSIGNMENTS },
-  '/scenarios/live/live-cards.ts?data': live,
+  '/scenarios/live-cards.ts?data': live,
   '/scenarios/models/model-cards.ts?data': models,
 };

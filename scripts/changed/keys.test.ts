@@ -45,7 +45,7 @@ it('keeps a key until a file or the environment changes', () => {
 
 it('a change to a family’s code or data affects only that family’s sweep', () => {
   const files = new Map(readRepository().map(({ path, source }) => [path, source]));
-  const changed = ['scenarios/locks/lease/scenario.ts', 'scenarios/raft/fingerprints.txt'];
+  const changed = ['scenarios/locks/lessons/lease/scenario.ts', 'scenarios/raft/fingerprints.txt'];
   expect(listAffected([...files.keys()].filter(isSweep), files, ...changed)).toEqual([
     'scenarios/locks/sweep.slow.test.ts',
     'scenarios/raft/sweep.slow.test.ts',

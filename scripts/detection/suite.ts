@@ -6,7 +6,7 @@
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { findWideModels } from '../../scenarios/models/wide/all.ts';
 import { COMBINATIONS } from '../../scenarios/models/wide/raft-features.ts';
-import type { Model } from '../../scenarios/models/model.ts';
+import type { Model } from '../../scenarios/models/define/model.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 

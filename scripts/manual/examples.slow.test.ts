@@ -10,7 +10,7 @@ import { runLightcone } from '../../cli/testing/command.ts';
 import { check, loadProtocol, testNodes } from '../../package/index.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { COURSES } from '../../scenarios/courses/all.ts';
-import { SCENARIOS as LIVE } from '../../scenarios/live/scenarios.ts';
+import { SCENARIOS as LIVE } from '../../scenarios/live-scenarios.ts';
 import { SCENARIOS as MODELS } from '../../scenarios/models/scenarios.ts';
 import { listPages, toPagePath } from './contents.ts';
 import { classifyExample } from './examples.ts';

@@ -3,9 +3,9 @@
  * survives shows a rule that no test covers. Entries are separated by blank lines:
  *
  *     mutant compare_and_swap does not compare
- *     test sim-core/protocols/store/stories.test.ts     one or more, as narrow as possible
+ *     test scenarios/store/protocol/stories.test.ts     one or more, as narrow as possible
  *     sweep store/.* memories                           optional: the sweeps' tests that match
- *     file sim-core/protocols/store/rules.ts            starts an edit; there may be several
+ *     file scenarios/store/protocol/nodes/rules.ts            starts an edit; there may be several
  *     -const matches = entry.content === comparand      text that is in the file exactly once
  *     +const matches = true                             its replacement; none deletes the text
  *

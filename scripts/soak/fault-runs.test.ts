@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { scenario as recovery } from '../../scenarios/raft/recovery/scenario.ts';
-import { scenario as truncation } from '../../scenarios/raft/truncation/scenario.ts';
+import { scenario as recovery } from '../../scenarios/raft/lessons/recovery/scenario.ts';
+import { scenario as truncation } from '../../scenarios/raft/lessons/truncation/scenario.ts';
 import { listGuaranteedVariants, runWithFaults } from './fault-runs.ts';
 
 const { lesson } = truncation;

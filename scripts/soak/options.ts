@@ -1,9 +1,9 @@
 /** Command-line options of `npm run soak`. */
 import { parseNumber, readArguments, type Arguments } from '../../cli/arguments.ts';
 import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shard-file.ts';
-import { SCENARIOS as LIVE } from '../../scenarios/live/scenarios.ts';
+import { SCENARIOS as LIVE } from '../../scenarios/live-scenarios.ts';
 import { MODELS } from '../../scenarios/models/all.ts';
-import type { Model } from '../../scenarios/models/model.ts';
+import type { Model } from '../../scenarios/models/define/model.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import { formatList } from '../../sim-core/base/format.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';

@@ -8,10 +8,10 @@ import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
 import { judgeHistory } from '../../sim-core/checkers/linearizable.ts';
 import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register as registerModel } from '../../sim-core/checkers/models/register.ts';
-import { SAFETY } from '../../sim-core/protocols/raft/claims/claim-words.ts';
-import { safety } from '../../sim-core/protocols/raft/claims/claims.ts';
-import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
-import { getSettingOptions, SWITCHES } from '../../sim-core/protocols/raft/testing/switches.ts';
+import { SAFETY } from '../../scenarios/raft/protocol/claims/claim-words.ts';
+import { safety } from '../../scenarios/raft/protocol/claims/claims.ts';
+import { raftClient, raftServer, register } from '../../scenarios/raft/protocol/index.ts';
+import { getSettingOptions, SWITCHES } from '../../scenarios/raft/protocol/testing/switches.ts';
 import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import type { Cluster, Parameters, Scenario } from '../../sim-core/lesson/scenario.ts';
 

@@ -4,9 +4,9 @@ import { SCENARIOS as LESSONS } from '../../scenarios/all.ts';
 import {
   checkSequences,
   SEEDS_PER_SEQUENCE,
-} from '../../scenarios/live/testing/check-sequences.ts';
-import type { Model } from '../../scenarios/models/model.ts';
-import { listStateCounts, compareWithPublished } from '../../scenarios/models/counts.ts';
+} from '../../scenarios/shared/live/testing/check-sequences.ts';
+import type { Model } from '../../scenarios/models/define/model.ts';
+import { listStateCounts, compareWithPublished } from '../../scenarios/models/define/counts.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import { canEnumerate } from '../../sim-core/explore/check-interleavings.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';

@@ -37,7 +37,7 @@ function isUnder(path: string, row: string): boolean {
 function mayImport(path: string, row: string, each: Import): boolean {
   const allowed = IMPORT_TABLE[row] ?? [];
   // The page imports this file, so it must not load any protocol's code.
-  if (path === 'sim-core/protocols/shown-data.ts') return each.typesOnly;
+  if (path === 'scenarios/shared/shown-data.ts') return each.typesOnly;
   if (each.isPackage) return allowed.includes(each.target);
   if (row === 'sim-core/protocols' && !respectsProtocolBoundary(path, each.target)) return false;
   if (allowed.includes(each.target)) return true;

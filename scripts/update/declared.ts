@@ -2,8 +2,11 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { selectSteps, type DeclaredLesson } from '../../scenarios/classics/define-lesson.ts';
-import { toScenario } from '../../scenarios/classics/define-scenario.ts';
+import {
+  selectSteps,
+  type DeclaredLesson,
+} from '../../scenarios/classics/lessons/define-lesson.ts';
+import { toScenario } from '../../scenarios/classics/lessons/define-scenario.ts';
 import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { readText, type GeneratedFiles, ROOT } from '../../sim-core/testing/repository.ts';

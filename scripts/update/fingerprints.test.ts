@@ -1,7 +1,7 @@
 /** The file format of the stored fingerprints. Each family's sweep checks the values. */
 import { expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
-import { scenario } from '../../scenarios/store/counter/scenario.ts';
+import { scenario } from '../../scenarios/store/lessons/counter/scenario.ts';
 import { findStale } from './files.ts';
 import {
   describeChanges,

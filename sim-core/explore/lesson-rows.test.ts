@@ -1,9 +1,9 @@
 /** Batches and result rows of a whole-lesson check. */
 import { expect, it } from 'vitest';
 import { FAMILY } from '../../scenarios/store/family.ts';
-import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
+import { scenario as counter } from '../../scenarios/store/lessons/counter/scenario.ts';
 import { withChoices } from '../../scenarios/testing/with-choices.ts';
-import { sometimes } from '../../scenarios/vocabulary.ts';
+import { sometimes } from '../../scenarios/shared/vocabulary.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { run } from '../run/run.ts';
 import { lessonRows, listBatches } from './lesson-rows.ts';

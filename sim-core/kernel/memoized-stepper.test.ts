@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { waits, programPart } from '../protocols/program/index.ts';
+import { waits, programPart } from '../../scenarios/shared/program/index.ts';
 import { memoizeStepper } from './memoized-stepper.ts';
 import { standardStepper } from './stepper.ts';
 

@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Micros } from '../base/time.ts';
 import { restart } from '../network/faults.ts';
-import { asks, programPart, waits } from '../protocols/program/index.ts';
-import { storeClient, storeServer } from '../protocols/store/index.ts';
-import { retryWrite } from '../protocols/store/programs/retry-write.ts';
+import { asks, programPart, waits } from '../../scenarios/shared/program/index.ts';
+import { storeClient, storeServer } from '../../scenarios/store/protocol/index.ts';
+import { retryWrite } from '../../scenarios/store/protocol/programs/retry-write.ts';
 import { runTiny, type TinyWorld } from '../testing/tiny.ts';
 import { defineNode, type NodeSpec } from './part.ts';
 import { at, type ScriptedFault } from './script.ts';

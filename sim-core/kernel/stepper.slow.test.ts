@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
 import { canonical, type LooseJson } from '../base/json.ts';
-import { clientMachine } from '../protocols/store/client.machine.ts';
-import { OPERATIONS } from '../protocols/store/messages.ts';
-import { increment } from '../protocols/store/programs/increment.ts';
-import { writeThenRead, type Write } from '../protocols/store/programs/write-then-read.ts';
-import { serverMachine } from '../protocols/store/server.machine.ts';
+import { clientMachine } from '../../scenarios/store/protocol/nodes/client.machine.ts';
+import { OPERATIONS } from '../../scenarios/store/protocol/nodes/messages.ts';
+import { increment } from '../../scenarios/store/protocol/programs/increment.ts';
+import {
+  writeThenRead,
+  type Write,
+} from '../../scenarios/store/protocol/programs/write-then-read.ts';
+import { serverMachine } from '../../scenarios/store/protocol/nodes/server.machine.ts';
 import { walk, type Walker } from '../testing/walk.ts';
 import { defineMachine, update, when } from './machine.ts';
 import type { PartInput } from './part.ts';

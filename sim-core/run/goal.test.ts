@@ -1,7 +1,7 @@
 /** A goal is watched only after the user attempts it with the required method. */
 import { expect, it } from 'vitest';
-import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
-import { scenario as put } from '../../scenarios/store/put-versus-update/scenario.ts';
+import { scenario as counter } from '../../scenarios/store/lessons/counter/scenario.ts';
+import { scenario as put } from '../../scenarios/store/lessons/put-versus-update/scenario.ts';
 import { runForDisplay } from './display-run.ts';
 import { watchGoal } from './goal.ts';
 import type { Goal, GoalEdits } from '../lesson/lesson.ts';

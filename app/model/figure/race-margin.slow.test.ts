@@ -1,7 +1,7 @@
 /** Each margin is checked by experiment: the run is repeated with the first arrival delayed. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { SCENARIOS as LIVE } from '../../../scenarios/live/scenarios.ts';
+import { SCENARIOS as LIVE } from '../../../scenarios/live-scenarios.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { formatMargin } from '../../../sim-core/base/time.ts';
 import { runForDisplay, type RunPayload } from '../../../sim-core/run/display-run.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { SCENARIOS as LIVE } from '../../../scenarios/live/scenarios.ts';
+import { SCENARIOS as LIVE } from '../../../scenarios/live-scenarios.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { runForDisplay } from '../../../sim-core/run/display-run.ts';

@@ -6,7 +6,7 @@ import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import { load } from '../../ui/page/loads.ts';
 
 const loadModels = load(() => import('../../../scenarios/models/model-cards.ts?data'));
-const loadLive = load(() => import('../../../scenarios/live/live-cards.ts?data'));
+const loadLive = load(() => import('../../../scenarios/live-cards.ts?data'));
 
 /** Returns the cards among which to look for this id. */
 export async function loadCardsFor(id: string): Promise<readonly LessonCard[]> {

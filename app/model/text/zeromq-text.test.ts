@@ -1,7 +1,7 @@
 /** Tests of the labels of ZeroMQ messages, in runs that cover all of them. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/pubsub/scenarios.ts';
-import { ZEROMQ_WORDS } from '../../../scenarios/zeromq-words.ts';
+import { ZEROMQ_WORDS } from '../../../scenarios/shared/zeromq-words.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { toDisplayMessage } from '../../../sim-core/trace/display-message.ts';
 import { getMessageLabels } from './labels.ts';

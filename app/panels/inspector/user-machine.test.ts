@@ -1,7 +1,7 @@
 /** The inspector's words for a user's XState machine. */
 import { expect, it } from 'vitest';
-import { ORDER } from '../../../scenarios/live/testing/order.ts';
-import { startLive, unwrap } from '../../../scenarios/live/testing/play.ts';
+import { ORDER } from '../../../scenarios/shared/live/testing/order.ts';
+import { startLive, unwrap } from '../../../scenarios/shared/live/testing/play.ts';
 import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { explainSteps, listMachines } from '../../../sim-core/run/inspect-machines.ts';

@@ -7,7 +7,7 @@ import {
   playAtRandom,
   startLive,
   unwrap,
-} from '../../../scenarios/live/testing/play.ts';
+} from '../../../scenarios/shared/live/testing/play.ts';
 import { WaitForGraph } from '../../../sim-core/checkers/waiting/wait-for.ts';
 import type { LivePlayer } from '../../../sim-core/run/live/player.ts';
 import { listStandingFacts } from '../../../sim-core/run/live/standing.ts';

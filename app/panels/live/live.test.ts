@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { raft } from '../../../scenarios/live/raft.ts';
-import { toScenario } from '../../../scenarios/live/system.ts';
-import { startLive, unwrap } from '../../../scenarios/live/testing/play.ts';
+import { raft } from '../../../scenarios/raft/live/system.ts';
+import { toScenario } from '../../../scenarios/shared/live/system.ts';
+import { startLive, unwrap } from '../../../scenarios/shared/live/testing/play.ts';
 import type { LivePlayer } from '../../../sim-core/run/live/player.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { buildMessagesMenu, buildNodeMenu, buildPartitionMenu, toCommandItem } from './menus.ts';

@@ -8,11 +8,11 @@ import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import { findStoredData } from '../../session/tabs.ts';
-import { ConditionsPanel } from './maro/ConditionsPanel.tsx';
+import { ConditionsPanel } from './proxy/ConditionsPanel.tsx';
 import { EntriesPanel } from './store/EntriesPanel.tsx';
 import { RowsPanel } from './RowsPanel.tsx';
-import { SocketsPanel } from './zeromq/SocketsPanel.tsx';
-import { StatesPanel } from './flowkit/StatesPanel.tsx';
+import { SocketsPanel } from './shared/zeromq/SocketsPanel.tsx';
+import { StatesPanel } from './queries/StatesPanel.tsx';
 import { TreePanel } from './kvs/TreePanel.tsx';
 
 export default function Stores({ run }: { readonly run: OpenRecording }) {

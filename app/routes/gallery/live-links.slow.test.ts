@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CARDS } from '../../../scenarios/cards.ts';
-import { SCENARIOS } from '../../../scenarios/live/scenarios.ts';
-import { startLive, unwrap } from '../../../scenarios/live/testing/play.ts';
+import { SCENARIOS } from '../../../scenarios/live-scenarios.ts';
+import { startLive, unwrap } from '../../../scenarios/shared/live/testing/play.ts';
 import { decodeLink } from '../../../sim-core/spec/decode-link.ts';
 import { RACES, SYSTEM_LINKS } from './live-links.ts';
 

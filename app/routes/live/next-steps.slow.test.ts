@@ -1,6 +1,6 @@
 /** The next steps and the suggestions, against the real server. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { SCENARIOS } from '../../../scenarios/live/scenarios.ts';
+import { SCENARIOS } from '../../../scenarios/live-scenarios.ts';
 import { SCENARIOS as LESSONS } from '../../../scenarios/queries/scenarios.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';

@@ -1,9 +1,9 @@
 /** What the panels show of a live view, whatever its window has. */
 import { expect, it } from 'vitest';
-import { kvs } from '../../../scenarios/live/kvs.ts';
-import { rpc } from '../../../scenarios/live/rpc.ts';
-import { toScenario, type LiveSystem } from '../../../scenarios/live/system.ts';
-import { unwrap } from '../../../scenarios/live/testing/play.ts';
+import { kvs } from '../../../scenarios/kvs/live/system.ts';
+import { rpc } from '../../../scenarios/rpc/live/system.ts';
+import { toScenario, type LiveSystem } from '../../../scenarios/shared/live/system.ts';
+import { unwrap } from '../../../scenarios/shared/live/testing/play.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import { applyView } from '../../../sim-core/run/live/view.ts';
 import { renderSvg } from '../../panels/share/image/render.ts';
@@ -13,8 +13,8 @@ import { listShownRows } from '../../panels/systems/stored-rows.ts';
 import { colorNames } from '../../timeline/testing/color-names.ts';
 import { START } from '../../session/player.ts';
 import { openView } from '../../session/live/open-view.ts';
-import { raft } from '../../../scenarios/live/raft.ts';
-import { ring } from '../../../scenarios/live/ring/system.ts';
+import { raft } from '../../../scenarios/raft/live/system.ts';
+import { ring } from '../../../scenarios/ring/live/system.ts';
 import { listLiveRows } from '../../model/run/row-places.ts';
 
 /** Gives each line, waits for a minute at normal speed, and opens the last view as a link does. */

@@ -1,7 +1,7 @@
 /** The live session against the real server: the order of actions, rewind, undo and the clock. */
 import { beforeEach, expect, it, vi } from 'vitest';
-import { raft } from '../../../scenarios/live/raft.ts';
-import { toScenario } from '../../../scenarios/live/system.ts';
+import { raft } from '../../../scenarios/raft/live/system.ts';
+import { toScenario } from '../../../scenarios/shared/live/system.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import type { LiveRequest } from '../../../sim-core/run/live/view.ts';
 import { MAX_INTERVENTIONS } from '../../../sim-core/spec/pack-interventions.ts';

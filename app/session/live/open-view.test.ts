@@ -1,11 +1,11 @@
 /** Successive views share their decoded values and spans, but only within one run. */
 import { expect, it } from 'vitest';
-import { store } from '../../../scenarios/live/store.ts';
-import { toScenario } from '../../../scenarios/live/system.ts';
-import { Session } from '../../../scenarios/live/testing/session.ts';
+import { store } from '../../../scenarios/store/live/system.ts';
+import { toScenario } from '../../../scenarios/shared/live/system.ts';
+import { Session } from '../../../scenarios/shared/live/testing/session.ts';
 import { openView, type ShownView } from './open-view.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
-import { raft } from '../../../scenarios/live/raft.ts';
+import { raft } from '../../../scenarios/raft/live/system.ts';
 import { getBuffers } from '../../../sim-core/trace/columns.ts';
 
 /** Opens a copy of the view after a line, as the page gets it from the worker. */

@@ -1,6 +1,6 @@
 /** Argument parsing for `lightcone explore`. */
 import { MODELS } from '../../../scenarios/models/all.ts';
-import { MAX_SIZE } from '../../../scenarios/models/model.ts';
+import { MAX_SIZE } from '../../../scenarios/models/define/model.ts';
 import { toScenario } from '../../../scenarios/models/to-scenario.ts';
 import { suggest } from '../../../sim-core/base/nearest.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';

@@ -3,7 +3,7 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { createEditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
-import { scenario } from '../../store/split-ring/scenario.ts';
+import { scenario } from '../../store/lessons/split-ring/scenario.ts';
 import { forgetfulMajority } from './forgetful-majority.ts';
 
 it('accepts a solution that was stored for the released variant', () => {

@@ -1,7 +1,7 @@
 /** "Make it happen" challenge. A node that restarts with empty memory forgets its promises. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 export const forgetfulMajority: EditChallenge = {
   card: {

@@ -1,6 +1,6 @@
 /** "Make it happen" challenge. A lost request is resent later. */
 import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 export const lostBooking: EditChallenge = {
   card: {

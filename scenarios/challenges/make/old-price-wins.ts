@@ -1,6 +1,6 @@
 /** "Make it happen" challenge. Ordered delivery does not prevent duplicates. */
 import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 export const oldPriceWins: EditChallenge = {
   card: {

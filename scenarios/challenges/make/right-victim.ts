@@ -3,7 +3,7 @@
  * list.
  */
 import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 export const rightVictim: EditChallenge = {
   card: {

@@ -4,7 +4,7 @@
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 export const sleeper: EditChallenge = {
   card: {

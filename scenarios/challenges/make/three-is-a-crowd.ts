@@ -2,7 +2,7 @@
  * "Make it happen" challenge. A vote among three servers splits only if all three are candidates.
  */
 import type { EditChallenge } from '../../../sim-core/teaching/edit-challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 export const threeIsACrowd: EditChallenge = {
   card: {

@@ -1,6 +1,6 @@
 /** List cards of the ordering challenges, in which the player puts steps in order. */
 import type { ChallengeCard, PlayMode } from '../../../sim-core/teaching/challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 /** The tiles are listed in an order that does not reveal the solution. */
 function tiles(texts: Readonly<Record<string, string>>): PlayMode {

@@ -2,20 +2,16 @@
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
-import {
-  rpcClient,
-  rpcStepServer,
-  type ServerStep,
-} from '../../../sim-core/protocols/rpc/index.ts';
-import { neverExecuted, noneExecutedTwice } from '../../../sim-core/protocols/rpc/retry-claims.ts';
+import { rpcClient, rpcStepServer, type ServerStep } from '../../rpc/protocol/index.ts';
+import { neverExecuted, noneExecutedTwice } from '../../rpc/protocol/retry-claims.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { holds, violated, type Claim } from '../../../sim-core/checkers/claim.ts';
-import { lesson as executedTwice } from '../../rpc/executed-twice/lesson.ts';
+import { lesson as executedTwice } from '../../rpc/lessons/executed-twice/lesson.ts';
 import { FAMILY } from '../../rpc/family.ts';
-import { connectAtOnce } from '../../rpc/reductions.ts';
-import { reliableNetwork, prose, within } from '../../vocabulary.ts';
-import { createTrial, type BuildMode } from '../player-scenario.ts';
+import { connectAtOnce } from '../../rpc/lessons/reductions.ts';
+import { reliableNetwork, prose, within } from '../../shared/vocabulary.ts';
+import { createTrial, type BuildMode } from '../shared/player-scenario.ts';
 import { KEY_AND_EFFECT as card } from './cards.ts';
 import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 

@@ -1,9 +1,9 @@
 /** Timing shared by the challenges that keep pairs in a store with only single-entry operations. */
-import type { StepTiming } from '../../../sim-core/protocols/store/programs/steps.ts';
+import type { StepTiming } from '../../store/protocol/programs/steps.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import type { Source } from '../../../sim-core/lesson/lesson.ts';
-import { reliableNetwork, within } from '../../vocabulary.ts';
-import type { BuildMode } from '../player-scenario.ts';
+import { reliableNetwork, within } from '../../shared/vocabulary.ts';
+import type { BuildMode } from '../shared/player-scenario.ts';
 
 export const PAIRS: Source = {
   document: 'wrpme manual, “Concurrency” (2012)',

@@ -2,20 +2,16 @@
  * Ordering challenge. A reader trusts a pair if two version numbers are equal, which is safe only
  * for some read orders.
  */
-import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
-import { tornPairAccepted } from '../../../sim-core/protocols/store/pair-claims.ts';
-import { THE_PAIR } from '../../../sim-core/protocols/store/programs/read-pair.ts';
-import {
-  takeSteps,
-  type ReadValues,
-  type Step,
-} from '../../../sim-core/protocols/store/programs/steps.ts';
+import { storeClient, storeServer } from '../../store/protocol/index.ts';
+import { tornPairAccepted } from '../../store/protocol/claims/pair-claims.ts';
+import { THE_PAIR } from '../../store/protocol/programs/read-pair.ts';
+import { takeSteps, type ReadValues, type Step } from '../../store/protocol/programs/steps.ts';
 import type { Fact } from '../../../sim-core/kernel/facts.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createTileChallenge, gradeUnsolved } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
-import { prose } from '../../vocabulary.ts';
-import { createTrial } from '../player-scenario.ts';
+import { prose } from '../../shared/vocabulary.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { READ_BACKWARDS as card } from './cards.ts';
 import { getNetwork, PAIRS, getStepTiming } from './pairs.ts';
 

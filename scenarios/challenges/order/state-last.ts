@@ -6,9 +6,9 @@ import { ratio } from '../../../sim-core/base/integers.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
-import { isAccepted } from '../../../sim-core/protocols/flowkit/claims.ts';
-import { flowRedis, query, type MachinePiece } from '../../../sim-core/protocols/flowkit/index.ts';
-import { acceptedAndNeverRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
+import { isAccepted } from '../../queries/protocol/claims/claims.ts';
+import { flowRedis, query, type MachinePiece } from '../../queries/protocol/index.ts';
+import { acceptedAndNeverRun } from '../../queries/protocol/claims/state-claims.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../queries/family.ts';
@@ -18,10 +18,10 @@ import {
   forSeconds,
   REDIS,
   searchSettings,
-} from '../../queries/flowkit.ts';
-import { lesson as halfBuiltMachine } from '../../queries/half-built-machine/lesson.ts';
-import { reliableNetwork, prose, within } from '../../vocabulary.ts';
-import { createTrial } from '../player-scenario.ts';
+} from '../../queries/lessons/flowkit.ts';
+import { lesson as halfBuiltMachine } from '../../queries/lessons/half-built-machine/lesson.ts';
+import { reliableNetwork, prose, within } from '../../shared/vocabulary.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { STATE_LAST as card } from './cards.ts';
 import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 

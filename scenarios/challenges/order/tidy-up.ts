@@ -1,13 +1,13 @@
 /** Ordering challenge. A writer publishes new pairs while a reader looks up the newest one. */
 import { holds, violated, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
-import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
-import { takeSteps, type Step } from '../../../sim-core/protocols/store/programs/steps.ts';
+import { storeClient, storeServer } from '../../store/protocol/index.ts';
+import { takeSteps, type Step } from '../../store/protocol/programs/steps.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
-import { prose } from '../../vocabulary.ts';
-import { createTrial } from '../player-scenario.ts';
+import { prose } from '../../shared/vocabulary.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { TIDY_UP as card } from './cards.ts';
 import { getNetwork, PAIRS, getStepTiming } from './pairs.ts';
 import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';

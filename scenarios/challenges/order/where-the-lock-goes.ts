@@ -2,14 +2,21 @@
  * Ordering challenge. Two clients each increment a counter, and the player places the lock in their
  * program.
  */
-import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
-import { takeSteps, type Step } from '../../../sim-core/protocols/store/programs/steps.ts';
+import { storeClient, storeServer } from '../../store/protocol/index.ts';
+import { takeSteps, type Step } from '../../store/protocol/programs/steps.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
-import { reliableNetwork, prose, within } from '../../vocabulary.ts';
-import { CLIENTS, CONTENTS, COUNTER, countingStory, endsAtTwelve, MANUAL } from '../counting.ts';
-import { createTrial } from '../player-scenario.ts';
+import { reliableNetwork, prose, within } from '../../shared/vocabulary.ts';
+import {
+  CLIENTS,
+  CONTENTS,
+  COUNTER,
+  countingStory,
+  endsAtTwelve,
+  MANUAL,
+} from '../shared/counting.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { WHERE_THE_LOCK_GOES as card } from './cards.ts';
 import { comesBefore, noSteps, tilesToSteps } from './tiles.ts';
 

@@ -3,7 +3,7 @@
  * reply.
  */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 const RUNS = 15;
 

@@ -3,7 +3,7 @@
  * below it.
  */
 import type { Prediction, Truth } from '../../../sim-core/teaching/prediction.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 const yesOrNo = {
   of: 'one',

@@ -3,7 +3,7 @@
  * are delayed.
  */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 const STRATEGIES = {
   'both-update': 'Both `update` the entry',

@@ -1,7 +1,7 @@
 /** Prediction challenge. A threshold of 60% of a few workers is rounded down. */
 import type { Guess } from '../../../sim-core/teaching/challenge.ts';
 import type { Prediction, Truth } from '../../../sim-core/teaching/prediction.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 const NEVER = 'never';
 

@@ -1,6 +1,6 @@
 /** Prediction challenge. Slow users make one race rarer and another race more common. */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 const rate = { of: 'number', least: 0, most: 100, unit: 'of 100 runs', near: 10 } as const;
 

@@ -1,6 +1,6 @@
 /** List cards of the repair challenges, in which the player fixes a bug by setting switches. */
 import type { ChallengeCard, PlayMode } from '../../../sim-core/teaching/challenge.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose } from '../../shared/vocabulary.ts';
 
 function oneSwitch(title: string, options: Readonly<Record<string, string>>): PlayMode {
   return { by: 'switches', switches: [createSwitch('does', title, options)] };

@@ -6,15 +6,15 @@ import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
-import { rpcClient, rpcServer, type ClientOptions } from '../../../sim-core/protocols/rpc/index.ts';
-import { lateReplyTaken, sentAfterGivingUp } from '../../../sim-core/protocols/rpc/retry-claims.ts';
+import { rpcClient, rpcServer, type ClientOptions } from '../../rpc/protocol/index.ts';
+import { lateReplyTaken, sentAfterGivingUp } from '../../rpc/protocol/retry-claims.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../rpc/family.ts';
-import { connectAtOnce } from '../../rpc/reductions.ts';
-import { lesson as reconnect } from '../../rpc/reconnect/lesson.ts';
-import { reliableNetwork, prose, within } from '../../vocabulary.ts';
-import { createTrial } from '../player-scenario.ts';
+import { connectAtOnce } from '../../rpc/lessons/reductions.ts';
+import { lesson as reconnect } from '../../rpc/lessons/reconnect/lesson.ts';
+import { reliableNetwork, prose, within } from '../../shared/vocabulary.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { ONE_BEHIND as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>

@@ -1,7 +1,7 @@
 /** Repair challenge. Queries fill the thread pool and wait for a query that is still queued. */
 import { seconds } from '../../../sim-core/base/time.ts';
-import { aResultIsThere, deadlock, paidTwice } from '../../../sim-core/protocols/flowkit/claims.ts';
-import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
+import { aResultIsThere, deadlock, paidTwice } from '../../queries/protocol/claims/claims.ts';
+import { query, type Queries } from '../../queries/protocol/index.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../queries/family.ts';
@@ -12,10 +12,10 @@ import {
   LAN,
   searchSettings,
   step,
-} from '../../queries/flowkit.ts';
-import { lesson as poolDeadlock } from '../../queries/pool-deadlock/lesson.ts';
-import { prose } from '../../vocabulary.ts';
-import { createTrial } from '../player-scenario.ts';
+} from '../../queries/lessons/flowkit.ts';
+import { lesson as poolDeadlock } from '../../queries/lessons/pool-deadlock/lesson.ts';
+import { prose } from '../../shared/vocabulary.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { ONE_MORE_THREAD as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>

@@ -3,8 +3,8 @@ import type { Settings } from '../../../sim-core/spec/spec.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../kvs/family.ts';
-import { scenario as outOfBandTrigger } from '../../kvs/out-of-band-trigger/scenario.ts';
-import { prose } from '../../vocabulary.ts';
+import { scenario as outOfBandTrigger } from '../../kvs/lessons/out-of-band-trigger/scenario.ts';
+import { prose } from '../../shared/vocabulary.ts';
 import { READY_WHEN_YOU_ARE as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>

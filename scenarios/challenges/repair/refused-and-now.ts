@@ -4,16 +4,23 @@
  */
 import { seconds } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
-import { asks, programPart, waits, type Path } from '../../../sim-core/protocols/program/index.ts';
-import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
-import type { StoreResult } from '../../../sim-core/protocols/store/messages.ts';
-import { invoke, isOk } from '../../../sim-core/protocols/store/programs/calls.ts';
+import { asks, programPart, waits, type Path } from '../../shared/program/index.ts';
+import { storeClient, storeServer } from '../../store/protocol/index.ts';
+import type { StoreResult } from '../../store/protocol/nodes/messages.ts';
+import { invoke, isOk } from '../../store/protocol/programs/calls.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';
-import { reliableNetwork, prose, within } from '../../vocabulary.ts';
-import { CLIENTS, CONTENTS, COUNTER, countingStory, endsAtTwelve, MANUAL } from '../counting.ts';
-import { createTrial } from '../player-scenario.ts';
+import { reliableNetwork, prose, within } from '../../shared/vocabulary.ts';
+import {
+  CLIENTS,
+  CONTENTS,
+  COUNTER,
+  countingStory,
+  endsAtTwelve,
+  MANUAL,
+} from '../shared/counting.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { REFUSED_AND_NOW as card } from './cards.ts';
 
 export const challenge = createSwitchChallenge(card, ({ does = '' }) =>

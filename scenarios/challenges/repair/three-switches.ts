@@ -1,26 +1,26 @@
 /** Repair challenge. An entry is used as a lock while owners crash and replies are lost. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import type { Beat } from '../../../sim-core/lesson/lesson.ts';
-import { forEachClient } from '../../store/two-clients.ts';
+import { forEachClient } from '../../store/lessons/two-clients.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
 import { crash, THAT_NODE } from '../../../sim-core/network/faults.ts';
-import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import { storeClient, storeServer } from '../../store/protocol/index.ts';
 import {
   lockNeverFree,
   refusedByOwnLock,
   removedAnothersLock,
   twoHolders,
-} from '../../../sim-core/protocols/store/lock-claims.ts';
-import { lock } from '../../../sim-core/protocols/store/programs/lock.ts';
+} from '../../store/protocol/claims/lock-claims.ts';
+import { lock } from '../../store/protocol/programs/lock.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createSwitchChallenge } from '../../../sim-core/teaching/grade.ts';
-import { connectionBreaks } from '../../store/broken-connections.ts';
+import { connectionBreaks } from '../../store/lessons/broken-connections.ts';
 import { FAMILY } from '../../store/family.ts';
-import { lesson as putAsLock } from '../../store/put-as-lock/lesson.ts';
-import { reliableNetwork, prose, within } from '../../vocabulary.ts';
-import { createTrial } from '../player-scenario.ts';
+import { lesson as putAsLock } from '../../store/lessons/put-as-lock/lesson.ts';
+import { reliableNetwork, prose, within } from '../../shared/vocabulary.ts';
+import { createTrial } from '../shared/player-scenario.ts';
 import { THREE_SWITCHES as card } from './cards.ts';
 
 type Switches = { readonly [id: string]: string };

@@ -1,5 +1,5 @@
 /** The wide models of Raft, the ring and the locks. `npm run detection` measures what they find. */
-import type { Model } from '../model.ts';
+import type { Model } from '../define/model.ts';
 import { locksFencing, locksLeases } from './leases.ts';
 import { locksCalls } from './locks.ts';
 import { raftFaults } from './raft-faults.ts';

@@ -7,11 +7,11 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { violated, type Claim, type ClaimInfo } from '../../../sim-core/checkers/claim.ts';
 import { firstBreach } from '../../../sim-core/checkers/first-breach.ts';
 import { readFact, toWitness } from '../../../sim-core/checkers/stated.ts';
-import { getWriter } from '../../../sim-core/protocols/lease/claims.ts';
-import type { TokenChecks } from '../../../sim-core/protocols/lease/index.ts';
+import { getWriter } from '../../locks/protocol/lease/nodes/claims.ts';
+import type { TokenChecks } from '../../locks/protocol/lease/index.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { REDIS_LOCKS } from '../../locks/documents.ts';
-import { lookUp } from '../../vocabulary.ts';
+import { REDIS_LOCKS } from '../../locks/lessons/documents.ts';
+import { lookUp } from '../../shared/vocabulary.ts';
 
 /** The period in which a process may rely on a lock. */
 interface Tenure {

@@ -14,7 +14,7 @@ import {
   THAT_PEER,
   type Fault,
 } from '../../../sim-core/network/faults.ts';
-import { within } from '../../vocabulary.ts';
+import { within } from '../../shared/vocabulary.ts';
 
 /** A fault, and the fault that ends it. */
 export type Episode = readonly [begins: Fault, ends?: Fault];

@@ -4,9 +4,9 @@
  */
 import type { Fact } from '../../../sim-core/kernel/facts.ts';
 import { defineNode, type NodeSpec } from '../../../sim-core/kernel/part.ts';
-import { asks, programPart, type Path } from '../../../sim-core/protocols/program/index.ts';
-import { redis, redisClient, type Command } from '../../../sim-core/protocols/redis/index.ts';
-import { within } from '../../vocabulary.ts';
+import { asks, programPart, type Path } from '../../shared/program/index.ts';
+import { redis, redisClient, type Command } from '../../shared/redis/index.ts';
+import { within } from '../../shared/vocabulary.ts';
 
 export interface Renewer {
   readonly name: string;

@@ -7,17 +7,17 @@ import {
   olderTokenAfterNewer,
   tokenGrows,
   updateLost,
-} from '../../../sim-core/protocols/lease/claims.ts';
+} from '../../locks/protocol/lease/nodes/claims.ts';
 import {
   leaseHolder,
   storageServer,
   type HolderConfig,
   type TokenChecks,
-} from '../../../sim-core/protocols/lease/index.ts';
-import { redisServer } from '../../../sim-core/protocols/redis/index.ts';
-import { REDIS_LOCKS } from '../../locks/documents.ts';
-import { within } from '../../vocabulary.ts';
-import type { Model } from '../model.ts';
+} from '../../locks/protocol/lease/index.ts';
+import { redisServer } from '../../shared/redis/index.ts';
+import { REDIS_LOCKS } from '../../locks/lessons/documents.ts';
+import { within } from '../../shared/vocabulary.ts';
+import type { Model } from '../define/model.ts';
 import {
   leasesOverlap,
   staleTokenAccepted,

@@ -1,12 +1,12 @@
 /** Wide model of the in-process locks: three threads use every call, including wrong ones. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import { deadlock, writerAlone } from '../../../sim-core/protocols/locks/claims.ts';
-import { acquire, lock, process, release } from '../../../sim-core/protocols/locks/index.ts';
-import type { LockKind } from '../../../sim-core/protocols/locks/index.ts';
-import { callingThread } from '../../../sim-core/protocols/locks/programs/calling.ts';
-import { reliableNetwork, within } from '../../vocabulary.ts';
-import type { Model } from '../model.ts';
+import { deadlock, writerAlone } from '../../locks/protocol/claims/claims.ts';
+import { acquire, lock, process, release } from '../../locks/protocol/index.ts';
+import type { LockKind } from '../../locks/protocol/index.ts';
+import { callingThread } from '../../locks/protocol/programs/calling.ts';
+import { reliableNetwork, within } from '../../shared/vocabulary.ts';
+import type { Model } from '../define/model.ts';
 import { defineWideModel, type WideVariant } from './wide-model.ts';
 
 const LOCK = 'lock';

@@ -12,21 +12,21 @@ import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { crash, heal, isolate, restart, THAT_NODE } from '../../../sim-core/network/faults.ts';
-import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
-import { appliedTwice } from '../../../sim-core/protocols/raft/claims/client-claims.ts';
+import { safety } from '../../raft/protocol/claims/claims.ts';
+import { appliedTwice } from '../../raft/protocol/claims/client-claims.ts';
 import {
   committedOnAQuorum,
   configurationsOverlap,
   leaseIsExclusive,
   termsIncrease,
-} from '../../../sim-core/protocols/raft/claims/quorum-claims.ts';
-import { serverInvariants } from '../../../sim-core/protocols/raft/claims/server-invariants.ts';
-import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
-import { counter, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
-import type { ClientOptions, RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
-import { datagrams, DEFAULT_TIMES, serverNames } from '../../raft/cluster.ts';
-import { within } from '../../vocabulary.ts';
-import type { Model } from '../model.ts';
+} from '../../raft/protocol/claims/quorum-claims.ts';
+import { serverInvariants } from '../../raft/protocol/claims/server-invariants.ts';
+import { sameLogOtherState } from '../../raft/protocol/claims/state-claims.ts';
+import { counter, raftClient, raftServer } from '../../raft/protocol/index.ts';
+import type { ClientOptions, RaftOptions } from '../../raft/protocol/index.ts';
+import { datagrams, DEFAULT_TIMES, serverNames } from '../../raft/lessons/cluster.ts';
+import { within } from '../../shared/vocabulary.ts';
+import type { Model } from '../define/model.ts';
 import { COMBINATIONS, drawFeatures, type Features } from './raft-features.ts';
 import { randomFaults } from './random-faults.ts';
 import { defineWideModel, type WideVariant } from './wide-model.ts';

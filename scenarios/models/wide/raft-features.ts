@@ -2,7 +2,7 @@
 import { uniformBelow } from '../../../sim-core/base/integers.ts';
 import { keyedRng } from '../../../sim-core/base/rng.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
+import type { RaftOptions } from '../../raft/protocol/index.ts';
 
 export interface Features {
   readonly rules?: Partial<RaftOptions>;

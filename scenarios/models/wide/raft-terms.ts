@@ -11,9 +11,9 @@ import { readFact } from '../../../sim-core/checkers/stated.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
-import { raftServer, register, type RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
+import { raftServer, register, type RaftOptions } from '../../raft/protocol/index.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { datagrams, DEFAULT_TIMES, serverNames } from '../../raft/cluster.ts';
+import { datagrams, DEFAULT_TIMES, serverNames } from '../../raft/lessons/cluster.ts';
 
 export interface Term {
   readonly candidate: NodeId;

@@ -8,22 +8,22 @@ import {
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from '../../../sim-core/protocols/raft/claims/claims.ts';
-import { jobsAreFenced } from '../../../sim-core/protocols/raft/claims/job-table-claims.ts';
+} from '../../raft/protocol/claims/claims.ts';
+import { jobsAreFenced } from '../../raft/protocol/claims/job-table-claims.ts';
 import {
   committedOnAQuorum,
   configurationsOverlap,
   leaseIsExclusive,
-} from '../../../sim-core/protocols/raft/claims/quorum-claims.ts';
-import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
-import { jobs } from '../../../sim-core/protocols/raft/jobs/jobs.ts';
-import { serverNames } from '../../raft/cluster.ts';
-import { submitsOnce, writesOnce } from '../../raft/minimal-model.ts';
-import { within } from '../../vocabulary.ts';
-import type { Model } from '../model.ts';
+} from '../../raft/protocol/claims/quorum-claims.ts';
+import { readOlderThanAcknowledged } from '../../raft/protocol/claims/read-claims.ts';
+import { jobs } from '../../raft/protocol/jobs/index.ts';
+import { serverNames } from '../../raft/lessons/cluster.ts';
+import { submitsOnce, writesOnce } from '../../raft/lessons/minimal-model.ts';
+import { within } from '../../shared/vocabulary.ts';
+import type { Model } from '../define/model.ts';
 import { buildTermModel, describeTerms, type Term, type TermPlan } from './raft-terms.ts';
 import { defineWideModel, type WideVariant } from './wide-model.ts';
-import { LABELS as JOB_LABELS } from '../../raft/jobs/labels.ts';
+import { LABELS as JOB_LABELS } from '../../raft/lessons/jobs/labels.ts';
 
 const PAPER = 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014)';
 

@@ -13,24 +13,24 @@ import {
   resumedMeetsUnsynchronised,
   stoppedBeforePhase2,
   twoMemberListsAtWork,
-} from '../../../sim-core/protocols/ring/claims.ts';
-import { resultRecordedTwice } from '../../../sim-core/protocols/ring/fault-claims.ts';
+} from '../../ring/protocol/claims/claims.ts';
+import { resultRecordedTwice } from '../../ring/protocol/claims/fault-claims.ts';
 import {
   MASTER,
   ring,
   ringRecord,
   TWELVE_HOURS,
   type RingOptions,
-} from '../../../sim-core/protocols/ring/index.ts';
+} from '../../ring/protocol/index.ts';
 import {
   jobSkipped,
   rerunWithoutFault,
   theRingFinishes,
-} from '../../../sim-core/protocols/ring/job-claims.ts';
-import { datagrams } from '../../raft/cluster.ts';
-import { CONNECTIONS, D_JOINS, FOUR, THREE } from '../../ring/four-members.ts';
-import { within } from '../../vocabulary.ts';
-import type { Model } from '../model.ts';
+} from '../../ring/protocol/claims/job-claims.ts';
+import { datagrams } from '../../raft/lessons/cluster.ts';
+import { CONNECTIONS, D_JOINS, FOUR, THREE } from '../../ring/lessons/four-members.ts';
+import { within } from '../../shared/vocabulary.ts';
+import type { Model } from '../define/model.ts';
 import { randomFaults } from './random-faults.ts';
 import { RING_SOURCE } from './ring.ts';
 import { defineWideModel } from './wide-model.ts';

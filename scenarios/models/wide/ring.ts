@@ -8,19 +8,14 @@ import {
   stoppedBeforePhase2,
   syncToBelowDone,
   twoMemberListsAtWork,
-} from '../../../sim-core/protocols/ring/claims.ts';
-import {
-  MASTER,
-  ring,
-  TWELVE_HOURS,
-  type RingOptions,
-} from '../../../sim-core/protocols/ring/index.ts';
-import { resultRecordedTwice } from '../../../sim-core/protocols/ring/fault-claims.ts';
-import { jobSkipped, theRingFinishes } from '../../../sim-core/protocols/ring/job-claims.ts';
-import { executedTwice } from '../../../sim-core/protocols/ring/progress-claims.ts';
-import { datagrams } from '../../raft/cluster.ts';
-import { CONNECTIONS, D_JOINS_A, NO_SUSPICION } from '../../ring/four-members.ts';
-import type { Model } from '../model.ts';
+} from '../../ring/protocol/claims/claims.ts';
+import { MASTER, ring, TWELVE_HOURS, type RingOptions } from '../../ring/protocol/index.ts';
+import { resultRecordedTwice } from '../../ring/protocol/claims/fault-claims.ts';
+import { jobSkipped, theRingFinishes } from '../../ring/protocol/claims/job-claims.ts';
+import { executedTwice } from '../../ring/protocol/claims/progress-claims.ts';
+import { datagrams } from '../../raft/lessons/cluster.ts';
+import { CONNECTIONS, D_JOINS_A, NO_SUSPICION } from '../../ring/lessons/four-members.ts';
+import type { Model } from '../define/model.ts';
 import { defineWideModel } from './wide-model.ts';
 
 export const RING_SOURCE = 'Summary of My Explorative Work on the RPC Library, MasterServer';

@@ -3,9 +3,9 @@
  * has. They have no planted bug, and exist to expose bugs that a change could introduce.
  */
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
-import { lookUp } from '../../vocabulary.ts';
+import { lookUp } from '../../shared/vocabulary.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
-import type { Model } from '../model.ts';
+import type { Model } from '../define/model.ts';
 
 export interface WideVariant {
   readonly about: string;

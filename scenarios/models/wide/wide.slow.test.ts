@@ -5,7 +5,7 @@ import { searchAll } from '../../../sim-core/explore/states/search.ts';
 import { chooseShare } from '../../../sim-core/testing/depth.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
-import type { Model } from '../model.ts';
+import type { Model } from '../define/model.ts';
 import { WIDE_MODELS } from './all.ts';
 import { ringEpochs } from './ring.ts';
 

@@ -1,7 +1,7 @@
 /** The sweep finds what a fault model wrongly tolerates, and the diagnosis agrees with it. */
 import { describe, expect, it } from 'vitest';
-import { scenario as lease } from '../../locks/lease/scenario.ts';
-import { scenario as generals } from '../../classics/byzantine-generals/scenario.ts';
+import { scenario as lease } from '../../locks/lessons/lease/scenario.ts';
+import { scenario as generals } from '../../classics/lessons/byzantine-generals/scenario.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { OURS } from '../../../sim-core/lesson/fault-model.ts';
 import { findTolerance } from '../../../sim-core/lesson/tolerance.ts';

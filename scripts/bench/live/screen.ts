@@ -3,8 +3,8 @@
  * frame, and memory. It measures a new run, and the run of an hour's lecture at the default speed.
  */
 import type { Browser, Page } from '@playwright/test';
-import { raft } from '../../../scenarios/live/raft.ts';
-import { toScenario } from '../../../scenarios/live/system.ts';
+import { raft } from '../../../scenarios/raft/live/system.ts';
+import { toScenario } from '../../../scenarios/shared/live/system.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { CORRECT } from '../../../sim-core/lesson/live.ts';
 import { LivePlayer } from '../../../sim-core/run/live/player.ts';

@@ -1,7 +1,7 @@
 /** The pictures of the guides for learners. */
 import type { Locator, Page } from '@playwright/test';
-import { raft } from '../../../scenarios/live/raft.ts';
-import { toScenario } from '../../../scenarios/live/system.ts';
+import { raft } from '../../../scenarios/raft/live/system.ts';
+import { toScenario } from '../../../scenarios/shared/live/system.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { LivePlayer } from '../../../sim-core/run/live/player.ts';

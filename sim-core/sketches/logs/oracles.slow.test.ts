@@ -1,4 +1,4 @@
-/** The key against brute force. `scenarios/live/raft-from-logs.slow.test.ts` checks the votes. */
+/** The key against brute force. `scenarios/raft/live/from-logs.slow.test.ts` checks the votes. */
 import { expect, test } from 'vitest';
 import { byDepth, chooseShare } from '../../testing/depth.ts';
 import { LEVELS } from '../dice.ts';

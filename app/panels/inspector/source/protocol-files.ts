@@ -21,7 +21,7 @@ const texts = import.meta.glob<string>(
   { query: '?raw', import: 'default' },
 );
 
-/** File contents by path below `sim-core/protocols`, such as `raft/rules.ts`. */
+/** File contents by path below `sim-core/protocols`, such as `scenarios/raft/protocol/nodes/rules.ts`. */
 export type ProtocolFiles = ReadonlyMap<string, string>;
 
 const cache = new Map<string, Promise<ProtocolFiles>>();

@@ -4,7 +4,7 @@ import { loadTrustedScenario } from '../../../../sim-core/authoring/source/load-
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { listMachines } from '../../../../sim-core/run/inspect-machines.ts';
 import { buildCluster } from '../../../../sim-core/run/run.ts';
-import { unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { unwrap } from '../../../../scenarios/shared/live/testing/play.ts';
 import { listEventButtons } from './event-buttons.ts';
 
 const DOOR = `import { protocol } from 'lightcone';

@@ -1,7 +1,7 @@
 /** What the live cluster shows of real runs. */
 import { describe, expect, it } from 'vitest';
-import { SCENARIOS } from '../../../../scenarios/live/scenarios.ts';
-import { unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { SCENARIOS } from '../../../../scenarios/live-scenarios.ts';
+import { unwrap } from '../../../../scenarios/shared/live/testing/play.ts';
 import { boxAround, contains, distance } from '../../../model/canvas/geometry.ts';
 import { placeLiveRows } from '../../../model/run/row-places.ts';
 import { openRun } from '../../../model/run/open-run.ts';

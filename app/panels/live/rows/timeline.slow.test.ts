@@ -2,7 +2,7 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
-import { startLive, unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { startLive, unwrap } from '../../../../scenarios/shared/live/testing/play.ts';
 import { byDepth, chooseLessons, chooseShare } from '../../../../sim-core/testing/depth.ts';
 import { countArrows, measureMotion, playRandomRun } from './testing/measure.ts';
 import { look, play, SYSTEMS, watch } from './testing/watch.ts';

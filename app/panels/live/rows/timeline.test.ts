@@ -1,6 +1,6 @@
 /** What the live timeline shows. */
 import { expect, it } from 'vitest';
-import { unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { unwrap } from '../../../../scenarios/shared/live/testing/play.ts';
 import { between } from '../../../model/canvas/geometry.ts';
 import { placeRows } from '../../../model/run/row-places.ts';
 import { findClickTarget } from '../../../timeline/aim.ts';

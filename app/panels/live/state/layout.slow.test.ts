@@ -1,8 +1,8 @@
 /** The state column on real runs. */
 import { describe, expect, it } from 'vitest';
-import { SCENARIOS } from '../../../../scenarios/live/scenarios.ts';
-import { createDraw, playAtRandom } from '../../../../scenarios/live/testing/play.ts';
-import { Session } from '../../../../scenarios/live/testing/session.ts';
+import { SCENARIOS } from '../../../../scenarios/live-scenarios.ts';
+import { createDraw, playAtRandom } from '../../../../scenarios/shared/live/testing/play.ts';
+import { Session } from '../../../../scenarios/shared/live/testing/session.ts';
 import { BESIDE, layOut, PHONE, PRESENT } from './testing/lay-out.ts';
 
 function start(id: string, changes = {}): Session {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { at } from '../../../../sim-core/kernel/script.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
-import { kvs } from '../../../../sim-core/protocols/kvs/index.ts';
+import { kvs } from '../../../../scenarios/kvs/protocol/index.ts';
 import { computeRanks, type RankRow } from './ranks.ts';
 import { kvsRun } from './testing/instance.ts';
 import { computeStoreStep } from '../shared/store-step.ts';

@@ -1,7 +1,7 @@
 /** A rank's tree: its keys, the changes in each version, and the commit of each value. */
 import { expect, it } from 'vitest';
-import type { Op } from '../../../../sim-core/protocols/kvs/transaction.ts';
-import { kvs } from '../../../../sim-core/protocols/kvs/index.ts';
+import type { Op } from '../../../../scenarios/kvs/protocol/nodes/transaction.ts';
+import { kvs } from '../../../../scenarios/kvs/protocol/index.ts';
 import { kvsRun } from './testing/instance.ts';
 import { computeTree, type KvsTreeRow } from './tree.ts';
 import { computeStoreStep } from '../shared/store-step.ts';

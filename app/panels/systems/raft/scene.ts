@@ -4,7 +4,7 @@ import { asPartition, separates, type Partition } from '../../../../sim-core/spe
 import type { Spans } from '../../../../sim-core/trace/spans.ts';
 import type { Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { computeCuts, type Cut } from '../../topology/scene/cuts.ts';
+import { computeCuts, type Cut } from '../../../model/canvas/cuts.ts';
 import {
   outlinePath,
   chooseOrder,

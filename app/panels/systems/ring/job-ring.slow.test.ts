@@ -1,6 +1,6 @@
 /** Job ring panel: ownership, layout and the title. */
 import { describe, expect, it } from 'vitest';
-import { findOwner, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/clock.ts';
+import { findOwner, TWELVE_HOURS } from '../../../../scenarios/ring/protocol/nodes/clock.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';

@@ -1,8 +1,8 @@
 /** Job ring panel on the window of a live run, which lacks the earlier events. */
 import { expect, it } from 'vitest';
-import { ring as system } from '../../../../scenarios/live/ring/system.ts';
-import { toScenario } from '../../../../scenarios/live/system.ts';
-import { startLive, unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { ring as system } from '../../../../scenarios/ring/live/system.ts';
+import { toScenario } from '../../../../scenarios/shared/live/system.ts';
+import { startLive, unwrap } from '../../../../scenarios/shared/live/testing/play.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import { readLastMoment } from '../../../../sim-core/run/live/status.ts';
 import { openTrace } from '../../../../sim-core/trace/trace.ts';

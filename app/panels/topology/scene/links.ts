@@ -7,7 +7,7 @@ import { getWindow } from '../../../model/axis/window.ts';
 import { isCut } from '../../../model/run/sides.ts';
 import { getFields } from '../../../model/text/format-data.ts';
 import { linkBetween, pointOn, trimCurve, type LinkCurve } from './curve.ts';
-import { cutAcross, type Cut } from './cuts.ts';
+import { cutAcross, type Cut } from '../../../model/canvas/cuts.ts';
 import { getBend } from './link-curves.ts';
 import type { Stage } from './scene.ts';
 import { findEnds, findDivider, DIVIDER, type Layout } from './seats.ts';

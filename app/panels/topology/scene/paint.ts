@@ -7,7 +7,7 @@ import type { Brush, Pen } from '../../../model/canvas/brush.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { boxAround, contains, line, type Point } from '../../../model/canvas/geometry.ts';
 import type { TrafficLabel } from './labels.ts';
-import type { Cut } from './cuts.ts';
+import type { Cut } from '../../../model/canvas/cuts.ts';
 import type { LinkMark } from './links.ts';
 import { paintDial } from './paint-dial.ts';
 import { paintNode, paintNote, paintTimer } from './paint-nodes.ts';

@@ -3,7 +3,7 @@ import { useId, useState } from 'react';
 import { ASSIGNMENTS } from '../../../../scenarios/assignments/all.ts?data';
 import { CARDS } from '../../../../scenarios/cards.ts';
 import { CHALLENGES } from '../../../../scenarios/challenges/all.ts';
-import { LIVE_CARDS } from '../../../../scenarios/live/live-cards.ts?data';
+import { LIVE_CARDS } from '../../../../scenarios/live-cards.ts?data';
 import { MODEL_CARDS } from '../../../../scenarios/models/model-cards.ts?data';
 import type { LessonCard } from '../../../../sim-core/lesson/lesson.ts';
 import { SKETCH_KINDS } from '../../../../sim-core/sketches/sketch.ts';

@@ -1,6 +1,6 @@
 /** Test helpers that play a live system, and lay its cluster out as the screen does. */
-import { SCENARIOS } from '../../../../../scenarios/live/scenarios.ts';
-import { unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import { SCENARIOS } from '../../../../../scenarios/live-scenarios.ts';
+import { unwrap } from '../../../../../scenarios/shared/live/testing/play.ts';
 import { createLiveServer } from '../../../../../sim-core/run/live/server.ts';
 import { applyView, type LiveSetup, type LiveView } from '../../../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../../../sim-core/spec/spec.ts';

@@ -1,5 +1,9 @@
 /** Measurements of the live timeline in random runs: its arrows, and its changes between frames. */
-import { createDraw, playAtRandom, unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import {
+  createDraw,
+  playAtRandom,
+  unwrap,
+} from '../../../../../scenarios/shared/live/testing/play.ts';
 import { distance, type Label, type Point } from '../../../../model/canvas/geometry.ts';
 import { labelBox } from '../../../../model/canvas/label-placer.ts';
 import type { Frame } from '../motion.ts';

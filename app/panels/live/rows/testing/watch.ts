@@ -1,11 +1,11 @@
 /** Test helpers that watch a live system's timeline, frame by frame. */
-import { kvs } from '../../../../../scenarios/live/kvs.ts';
-import { raft } from '../../../../../scenarios/live/raft.ts';
-import { ring } from '../../../../../scenarios/live/ring/system.ts';
-import { rpc } from '../../../../../scenarios/live/rpc.ts';
-import { store } from '../../../../../scenarios/live/store.ts';
-import { toScenario } from '../../../../../scenarios/live/system.ts';
-import { startLive, unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import { kvs } from '../../../../../scenarios/kvs/live/system.ts';
+import { raft } from '../../../../../scenarios/raft/live/system.ts';
+import { ring } from '../../../../../scenarios/ring/live/system.ts';
+import { rpc } from '../../../../../scenarios/rpc/live/system.ts';
+import { store } from '../../../../../scenarios/store/live/system.ts';
+import { toScenario } from '../../../../../scenarios/shared/live/system.ts';
+import { startLive, unwrap } from '../../../../../scenarios/shared/live/testing/play.ts';
 import type { LivePlayer } from '../../../../../sim-core/run/live/player.ts';
 import type { LiveView } from '../../../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../../../sim-core/spec/spec.ts';

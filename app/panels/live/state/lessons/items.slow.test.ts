@@ -1,7 +1,7 @@
 /** The words of a lesson's state column, for each family. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../../scenarios/all.ts';
-import { startLive, unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import { startLive, unwrap } from '../../../../../scenarios/shared/live/testing/play.ts';
 import { readRows } from '../testing/lay-out.ts';
 
 function findScenario(id: string) {

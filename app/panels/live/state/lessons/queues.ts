@@ -1,16 +1,19 @@
 /** The queues and subscriptions of ZeroMQ's sockets, and MARO's peers, caches and conditions. */
 import { getOwn } from '../../../../../sim-core/base/fields.ts';
 import { count } from '../../../../../sim-core/base/format.ts';
-import { computeNeed, countQueued } from '../../../../../sim-core/conditions/register-table.ts';
+import {
+  computeNeed,
+  countQueued,
+} from '../../../../../scenarios/proxy/conditions/register-table.ts';
 import type {
   MaroProxy,
   RpcServer,
   ZmqSocket,
-} from '../../../../../sim-core/protocols/shown-data.ts';
+} from '../../../../../scenarios/shared/shown-data.ts';
 import { MAX_HISTORY } from '../../../../../sim-core/run/live/standing.ts';
 import { read, type Shape } from '../../../../model/shapes/shape.ts';
 import { getDrops } from '../../../../model/trace-index/drops.ts';
-import { readTable, type Condition } from '../../../systems/maro/table-state.ts';
+import { readTable, type Condition } from '../../../systems/proxy/table-state.ts';
 import type { StateCell } from '../sheet.ts';
 import { MINOR, readFields, toListCell, WAITING, type NodeSource } from './source.ts';
 

@@ -6,10 +6,10 @@ import type {
   Shard,
   StoreRing,
   Watcher,
-} from '../../../../../sim-core/protocols/shown-data.ts';
+} from '../../../../../scenarios/shared/shown-data.ts';
 import type { StatesTableSpec } from '../../../../../sim-core/trace/guide.ts';
 import { read, type Shape } from '../../../../model/shapes/shape.ts';
-import { readSlots } from '../../../systems/flowkit/states-at.ts';
+import { readSlots } from '../../../systems/queries/states-at.ts';
 import { readRank } from '../../../systems/kvs/kvs-state.ts';
 import { computeTree } from '../../../systems/kvs/tree.ts';
 import type { StateCell } from '../sheet.ts';

@@ -1,5 +1,5 @@
 /** The state column of a live run, for tests. */
-import { unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import { unwrap } from '../../../../../scenarios/shared/live/testing/play.ts';
 import type { LivePlayer } from '../../../../../sim-core/run/live/player.ts';
 import type { LiveView } from '../../../../../sim-core/run/live/view.ts';
 import { placeLiveRows } from '../../../../model/run/row-places.ts';

@@ -1,0 +1,80 @@
+/** Measures of the cost of requests: server work and client waiting time. */
+import { eventCount, longestWait, type Measure } from '../../../sim-core/checkers/measure.ts';
+import { LEDGER_NEEDS, RequestLedger } from '../../../sim-core/checkers/requests.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { isLeftOpen } from '../../../sim-core/trace/event.ts';
+import type { ExecutionScope } from '../../../sim-core/checkers/exactly-once.ts';
+import {
+  DONE_TWICE,
+  LONGEST_WAIT,
+  NEVER_ANSWERED,
+  NEVER_DONE,
+  TIMES_WORKED,
+} from './claim-words.ts';
+
+export function timesWorked(): Measure {
+  return eventCount(TIMES_WORKED, (event) => readFact(event, 'executed') !== null, ['executed']);
+}
+
+/**
+ * Longest time until a call got its reply or was abandoned. Null if a call is still open at the end
+ * of the run.
+ */
+export function longestCall(): Measure {
+  const longest = longestWait(LONGEST_WAIT, ({ kind }) => kind === 'begin' || kind === 'end');
+  return {
+    ...longest,
+    gauge() {
+      const gauge = longest.gauge();
+      let isOpen = false;
+      return {
+        eventKinds: ['begin', 'end'],
+        see(event) {
+          gauge.see(event);
+          if (isLeftOpen(event)) isOpen = true;
+        },
+        value: () => (isOpen ? null : gauge.value()),
+      };
+    },
+  };
+}
+
+/** Counts calls that are still open or were abandoned. */
+export function neverAnswered(): Measure {
+  return eventCount(NEVER_ANSWERED, ({ kind, why }) => kind === 'end' && why === 'info', ['end']);
+}
+
+export function neverDone(): Measure {
+  return {
+    ...NEVER_DONE,
+    gauge() {
+      const requests = new RequestLedger();
+      return {
+        ...LEDGER_NEEDS,
+        see: (event) => void requests.see(event),
+        value: () => requests.all.filter(({ executed }) => executed.length === 0).length,
+      };
+    },
+  };
+}
+
+/** @param where scope of a duplicate. Replicas each execute a request once between restarts. */
+export function doneTwice(where: ExecutionScope): Measure {
+  return {
+    ...DONE_TWICE,
+    gauge() {
+      const requests = new RequestLedger();
+      return {
+        ...LEDGER_NEEDS,
+        see: (event) => void requests.see(event),
+        value: () =>
+          requests.all.filter(({ executed }) => {
+            const executors = executed.map(({ node, life }) => `${node} ${life}`);
+            const different =
+              where === 'anywhere' ? Math.min(1, executors.length) : new Set(executors).size;
+            return executed.length > different;
+          }).length,
+      };
+    },
+  };
+}

@@ -1,4 +1,0 @@
-import { testStories } from '../../testing/stories.ts';
-import { runRaftStory } from './testing/story.ts';
-
-testStories(new URL('./testdata/', import.meta.url), runRaftStory);

@@ -1,4 +1,0 @@
-import { testStories } from '../../testing/stories.ts';
-import { runHiveStory } from './testing/hive-story.ts';
-
-testStories(new URL('./hive-testdata/', import.meta.url), runHiveStory);
