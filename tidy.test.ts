@@ -46,7 +46,7 @@ describe('this repository', () => {
 
   it('is actually scanned by these rules', () => {
     expect(files.length).toBeGreaterThan(50);
-    expect(files.map(({ path }) => path)).toContain('sim-core/kernel/world.ts');
+    expect(files.map(({ path }) => path)).toContain('sim-core/kernel/world/world.ts');
   });
 });
 
@@ -162,10 +162,10 @@ describe('the page import check', () => {
     const found = checkPageImports([
       main,
       { path: 'app/a.ts', source: importer },
-      { path: 'sim-core/kernel/stepper.ts', source: stepper },
+      { path: 'sim-core/kernel/parts/stepper.ts', source: stepper },
     ]);
     expect(found.map(({ sentence }) => sentence)).toEqual([
-      'the page loads xstate: app/main.tsx -> app/a.ts -> sim-core/kernel/stepper.ts -> xstate',
+      'the page loads xstate: app/main.tsx -> app/a.ts -> sim-core/kernel/parts/stepper.ts -> xstate',
     ]);
   });
 

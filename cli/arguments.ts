@@ -1,7 +1,7 @@
 /** Command-line argument parsing. */
 import { parseArgs } from 'node:util';
-import { suggest } from '../sim-core/base/nearest.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
+import { suggest } from '../sim-core/base/text/nearest.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 
 /** The options that a command accepts, without their dashes. */

@@ -1,7 +1,7 @@
 /** The built-in coding assignments, for `init` and `grade`. */
 import { readFileSync } from 'node:fs';
 import { ASSIGNMENTS, type AssignmentCard } from '../scenarios/assignments/all.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { PACKAGE_ROOT } from './package-root.ts';
 

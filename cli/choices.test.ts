@@ -1,8 +1,8 @@
 /** Choice parameters in the terminal: the input is a number, and the output shows its name. */
 import { expect, it } from 'vitest';
 import { withChoices as scenario } from '../scenarios/testing/with-choices.ts';
-import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
-import { tallyRuns } from '../sim-core/explore/tally.ts';
+import { lessonRows, listBatches } from '../sim-core/explore/seeds/lesson-rows.ts';
+import { tallyRuns } from '../sim-core/explore/seeds/tally.ts';
 import { formatChoiceTable } from './commands/check/choice-table.ts';
 import { list } from './commands/list.ts';
 import { run } from './commands/run.ts';

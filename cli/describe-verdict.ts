@@ -1,6 +1,6 @@
 /** Verdict text for a claim with no violation, shared by `check` and `explore`. */
-import { formatNumber } from '../sim-core/base/format.ts';
-import type { ClaimKind } from '../sim-core/checkers/claim.ts';
+import { formatNumber } from '../sim-core/base/text/format.ts';
+import type { ClaimKind } from '../sim-core/checkers/claims/claim.ts';
 import type { Coverage } from '../sim-core/lesson/coverage.ts';
 
 /** States what was found and with what coverage: "never happens (model-checked, 68 states)". */

@@ -4,15 +4,18 @@ import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { canonical } from '../sim-core/base/json.ts';
 import { ms } from '../sim-core/base/time.ts';
-import { createHistoryRecorder, type HistoryOperation } from '../sim-core/checkers/history.ts';
-import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
+import {
+  createHistoryRecorder,
+  type HistoryOperation,
+} from '../sim-core/checkers/histories/history.ts';
+import { judgeHistory } from '../sim-core/checkers/linearizability/linearizable.ts';
 import { entryStore } from '../sim-core/checkers/models/entry-store.ts';
 import { toAnyModel } from '../sim-core/checkers/models/all.ts';
 import { parseHistory } from '../sim-core/formats/exchange/history-file.ts';
 import { hasUnknownError } from '../sim-core/formats/exchange/history-warnings.ts';
 import type { Variant } from '../sim-core/lesson/lesson.ts';
 import type { Intervention, RunSpec } from '../sim-core/spec/spec.ts';
-import type { NodeSpec } from '../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../sim-core/kernel/parts/part.ts';
 import { buildCluster, run as runScenario } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { writeLink } from '../sim-core/spec/link.ts';

@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { canonical, type Json } from '../sim-core/base/json.ts';
-import { checkLinearizability } from '../sim-core/checkers/linearizability.ts';
-import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
+import { checkLinearizability } from '../sim-core/checkers/linearizability/linearizability.ts';
+import { judgeHistory } from '../sim-core/checkers/linearizability/linearizable.ts';
 import { MODELS } from '../sim-core/checkers/models/all.ts';
 import {
   MAX_HISTORY_BYTES,
   MAX_EVENTS,
   parseHistory,
 } from '../sim-core/formats/exchange/history-file.ts';
-import { MAX_DEPTH } from '../sim-core/base/json-text.ts';
+import { MAX_DEPTH } from '../sim-core/base/text/json-text.ts';
 
 const page = readFileSync(new URL('../docs/reference/history-format.md', import.meta.url), 'utf8');
 

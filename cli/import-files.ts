@@ -1,8 +1,8 @@
 /** The import of other tools' files that `convert` and `open` share. */
-import { printable } from '../sim-core/base/quoted.ts';
+import { printable } from '../sim-core/base/text/quoted.ts';
 import { ok, errIn, type Result } from '../sim-core/base/result.ts';
-import { openFiles, type Imported } from '../sim-core/formats/imports/open.ts';
-import type { SketchFile } from '../sim-core/formats/imports/sketch/read.ts';
+import { openFiles, type Imported } from '../sim-core/formats/open/open.ts';
+import type { SketchFile } from '../sim-core/sketches/files/read.ts';
 import type { ImportOptions, InputFile } from '../sim-core/formats/imports/source.ts';
 import { readAnnotation } from '../sim-core/trace/annotation-columns.ts';
 import type { Arguments } from './arguments.ts';

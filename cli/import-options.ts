@@ -1,8 +1,8 @@
 /** The flags and the progress line for files of other tools. `judge` needs no more than these. */
-import { readJson } from '../sim-core/base/json-text.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
+import { readJson } from '../sim-core/base/text/json-text.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
-import { parseAssumptions } from '../sim-core/checkers/assumptions.ts';
+import { parseAssumptions } from '../sim-core/checkers/claims/assumptions.ts';
 import { findConsistency } from '../sim-core/checkers/consistency.ts';
 import { findModel } from '../sim-core/formats/exchange/history-file.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';

@@ -2,7 +2,7 @@
 import { closeSync, createReadStream, openSync, readdirSync, readSync } from 'node:fs';
 import { realpathSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { printable } from '../sim-core/base/quoted.ts';
+import { printable } from '../sim-core/base/text/quoted.ts';
 import { ok, err, errIn, type Result } from '../sim-core/base/result.ts';
 import { toInputFile } from '../sim-core/formats/imports/given.ts';
 import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES } from '../sim-core/formats/imports/limits.ts';

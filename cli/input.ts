@@ -1,6 +1,6 @@
 /** Reading of small files, with a size limit. */
 import { readFileSync, statSync } from 'node:fs';
-import { decodeFileText } from '../sim-core/base/file-text.ts';
+import { decodeFileText } from '../sim-core/base/text/file-text.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 
 /** A stream of chunks. */

@@ -13,13 +13,13 @@ import {
   loadScenariosFor,
 } from '../scenarios/load.ts';
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { validateFamily } from '../sim-core/run/validate-family.ts';
 import type { Family } from '../sim-core/lesson/family.ts';
 import type { Lesson } from '../sim-core/lesson/lesson.ts';
 import { isLiveId, LIVE_ID } from '../sim-core/lesson/live.ts';
-import { MODELS_ID } from '../sim-core/lesson/model-id.ts';
+import { MODELS_ID } from '../sim-core/spec/model-id.ts';
 import { isNamed } from '../sim-core/lesson/select-lessons.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 

@@ -1,6 +1,6 @@
 /** The link or run file that a command takes, as an argument or from standard input. */
 import { fileURLToPath } from 'node:url';
-import { printable } from '../sim-core/base/quoted.ts';
+import { printable } from '../sim-core/base/text/quoted.ts';
 import { ok, err, errIn, type Result } from '../sim-core/base/result.ts';
 import { parseLink } from '../sim-core/spec/schema.ts';
 import { MAX_RUN_FILE_SIZE, readRunFile, type RunFile } from '../sim-core/spec/run-file.ts';

@@ -6,7 +6,7 @@ import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { isIP, isIPv6, type AddressInfo } from 'node:net';
-import { quoted } from '../sim-core/base/quoted.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 
 export interface Listener {

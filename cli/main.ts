@@ -3,9 +3,9 @@
  * demand, because loading the scenarios takes longer than many commands do.
  */
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
-import { nearest, suggest } from '../sim-core/base/nearest.ts';
-import { realm } from '../sim-core/base/realm.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
+import { nearest, suggest } from '../sim-core/base/text/nearest.ts';
+import { realm } from '../sim-core/conventions/realm.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from './command-result.ts';

@@ -1,9 +1,9 @@
 /** Reader of a course that an option names: a pack file, or a built-in course. */
 import { MAX_FILE_BYTES, TOO_LARGE } from '../grading/downloads/readers/read-file.ts';
 import { COURSES } from '../scenarios/courses/all.ts';
-import { decodeFileText } from '../sim-core/base/file-text.ts';
-import { suggest } from '../sim-core/base/nearest.ts';
-import { printable } from '../sim-core/base/quoted.ts';
+import { decodeFileText } from '../sim-core/base/text/file-text.ts';
+import { suggest } from '../sim-core/base/text/nearest.ts';
+import { printable } from '../sim-core/base/text/quoted.ts';
 import { err, errIn, ok, type Result } from '../sim-core/base/result.ts';
 import { readPack, type ParsedPack } from '../sim-core/teaching/read-pack.ts';
 import { completeSketchStep } from '../sim-core/teaching/sketch-texts.ts';

@@ -7,7 +7,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { accessSync, constants, lstatSync, mkdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { chmodSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { printable } from '../sim-core/base/quoted.ts';
+import { printable } from '../sim-core/base/text/quoted.ts';
 import { catchInterrupts } from './interrupts.ts';
 
 /** Returns why the file must not or cannot be written, or null. It creates the file's folder. */

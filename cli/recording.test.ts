@@ -1,9 +1,9 @@
 /** The `--recording` output format. */
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
-import { openRecording } from '../sim-core/testing/recording-file.ts';
+import { openRecording } from '../sim-core/testing/histories/recording-file.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
-import { transcript } from '../sim-core/trace/transcript.ts';
+import { transcript } from '../sim-core/trace/words/transcript.ts';
 import { replayLink } from './commands/replay.ts';
 import { run } from './commands/run.ts';
 import type { Terminal } from './terminal.ts';

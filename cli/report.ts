@@ -1,18 +1,14 @@
 /** Output of one run: text, JSON, transcript, history, recording, Mermaid or EDN. */
 import { assert } from '../sim-core/base/assert.ts';
-import { printable } from '../sim-core/base/quoted.ts';
+import { printable } from '../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { formatTime } from '../sim-core/base/time.ts';
-import { isExercised, type Verdict } from '../sim-core/checkers/claim.ts';
-import { formatMeasurement } from '../sim-core/checkers/measure.ts';
+import { isExercised, type Verdict } from '../sim-core/checkers/claims/claim.ts';
+import { formatMeasurement } from '../sim-core/checkers/claims/measure.ts';
 import { toRecording } from '../sim-core/formats/exchange/recording/from-run.ts';
 import { writeHistory } from '../sim-core/formats/exchange/write-history.ts';
 import { toChoices } from '../sim-core/formats/exports/edn/write.ts';
-import {
-  EXPORT_FORMATS,
-  exportRecording,
-  type ExportFormat,
-} from '../sim-core/formats/exports/export.ts';
+import { EXPORT_FORMATS, exportRecording, type ExportFormat } from '../sim-core/formats/export.ts';
 import type { Exported } from '../sim-core/formats/exports/exported.ts';
 import { formatSetting, type Lesson } from '../sim-core/lesson/lesson.ts';
 import { writeRunLink } from '../sim-core/spec/link.ts';
@@ -21,15 +17,15 @@ import { getDisplayName } from '../sim-core/lesson/protocol-names.ts';
 import type { Replay } from '../sim-core/spec/replay.ts';
 import { runCluster, getExceededBound, type RunResult } from '../sim-core/run/run.ts';
 import type { LinkKind, RunSpec } from '../sim-core/spec/spec.ts';
-import { describeNotApplied } from '../sim-core/lesson/describe-fault.ts';
-import { describeTcpDuplicate } from '../sim-core/lesson/tcp-notice.ts';
+import { describeNotApplied } from '../sim-core/lesson/words/describe-fault.ts';
+import { describeTcpDuplicate } from '../sim-core/lesson/words/tcp-notice.ts';
 import { diagnose, type Diagnosis } from '../sim-core/run/assumptions/diagnose.ts';
-import { summarizeRun } from '../sim-core/run/example.ts';
+import { summarizeRun } from '../sim-core/run/steps/example.ts';
 import { type PreparedRun } from '../sim-core/run/prepare.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import type { Guide } from '../sim-core/trace/guide.ts';
 import { openTrace, type Trace } from '../sim-core/trace/trace.ts';
-import { transcript } from '../sim-core/trace/transcript.ts';
+import { transcript } from '../sim-core/trace/words/transcript.ts';
 import { toJson, inputError, type CommandResult } from './command-result.ts';
 import { formatBlock, type Ink, type Terminal } from './terminal.ts';
 

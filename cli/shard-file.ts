@@ -3,7 +3,7 @@
  * way, so machines need no coordination.
  */
 import manifest from '../package.json' with { type: 'json' };
-import { quoted } from '../sim-core/base/quoted.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import type { Shard } from '../sim-core/jobs/job.ts';
 import { ENGINE_FORMAT } from '../sim-core/base/engine-format.ts';

@@ -6,7 +6,7 @@
  * The tasks are defined in `scripts/soak`, which is not in the package, so each shard carries all
  * the text that `merge` prints.
  */
-import { count } from '../sim-core/base/format.ts';
+import { count } from '../sim-core/base/text/format.ts';
 import { commandResult, toJson, type CommandResult } from './command-result.ts';
 import type { ShardWork } from './shard-file.ts';
 

@@ -1,6 +1,6 @@
 /** Standard input as a short text, for the commands that take a link or a run file. */
 import { readSync } from 'node:fs';
-import { decodeFileText } from '../sim-core/base/file-text.ts';
+import { decodeFileText } from '../sim-core/base/text/file-text.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { MAX_RUN_FILE_SIZE } from '../sim-core/spec/run-file.ts';
 

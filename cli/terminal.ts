@@ -2,7 +2,7 @@
 import type { WriteStream } from 'node:tty';
 import { stripVTControlCharacters } from 'node:util';
 import type { ProgressListener } from '../sim-core/base/computation.ts';
-import { printable } from '../sim-core/base/quoted.ts';
+import { printable } from '../sim-core/base/text/quoted.ts';
 
 export interface Ink {
   good(text: string): string;

@@ -5,7 +5,7 @@ import { SCENARIOS } from '../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../scenarios/live-scenarios.ts';
 import { withCachedBuilds } from '../scenarios/testing/cached-builds.ts';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
-import { findCauses } from '../sim-core/run/explain-correction.ts';
+import { findCauses } from '../sim-core/run/corrections/explain-correction.ts';
 import { parseLink } from '../sim-core/spec/schema.ts';
 import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';

@@ -13,7 +13,7 @@ import { replay, save } from '../package/playwright/testing/saved.ts';
 import { openStrict } from '../package/playwright/testing/strict.ts';
 import { makeRun } from '../package/runs.ts';
 import { withRequest } from '../package/with-protocol.ts';
-import { findQuestion } from '../sim-core/explore/outcome-rates.ts';
+import { findQuestion } from '../sim-core/explore/seeds/outcome-rates.ts';
 import { runJob } from '../sim-core/jobs/execute.ts';
 import { listCorrectChoices } from '../sim-core/lesson/question.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { unpackCode } from '../sim-core/spec/protocol-code.ts';
-import { replayLink, unwrap } from '../sim-core/testing/user-protocol.ts';
+import { replayLink, unwrap } from '../sim-core/testing/authoring/user-protocol.ts';
 
 const FOLDER = join(import.meta.dirname, 'testdata/protocols');
 

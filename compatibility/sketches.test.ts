@@ -1,7 +1,7 @@
 /** The sketches of an earlier release keep their kind, their cells and their answers. */
 import { expect, test } from 'vitest';
-import { formatAnswer, listCells } from '../sim-core/sketches/answer-key.ts';
-import { readSketchLink } from '../sim-core/sketches/link.ts';
+import { formatAnswer, listCells } from '../sim-core/sketches/notation/answer-key.ts';
+import { readSketchLink } from '../sim-core/sketches/notation/link.ts';
 import { readSketch } from '../sim-core/sketches/read.ts';
 import { solveSketch } from '../sim-core/sketches/solve.ts';
 import SKETCHES from './testdata/sketches-f0c7a47.json' with { type: 'json' };

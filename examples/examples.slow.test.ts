@@ -1,10 +1,10 @@
 /** Each example is short and correct, and both seeds and the search find its planted bugs. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkRows } from '../sim-core/explore/check.ts';
-import { tallyRuns } from '../sim-core/explore/tally.ts';
+import { checkRows } from '../sim-core/explore/seeds/check.ts';
+import { tallyRuns } from '../sim-core/explore/seeds/tally.ts';
 import { chooseShare } from '../sim-core/testing/depth.ts';
-import { getVerdict, loadSource } from '../sim-core/testing/user-protocol.ts';
+import { getVerdict, loadSource } from '../sim-core/testing/authoring/user-protocol.ts';
 
 const files = readdirSync(import.meta.dirname).filter((name) => /^[\w-]+\.ts$/.test(name));
 const searched = chooseShare('examples', files);

@@ -2,7 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
-import { getVerdict, loadSource, replayLink, toLink } from '../sim-core/testing/user-protocol.ts';
+import {
+  getVerdict,
+  loadSource,
+  replayLink,
+  toLink,
+} from '../sim-core/testing/authoring/user-protocol.ts';
 
 function load(file, variant?) {
   return loadSource(readFileSync(new URL(`real-bugs/${file}`, import.meta.url), 'utf8'), variant);

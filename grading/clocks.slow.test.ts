@@ -1,7 +1,11 @@
 /** Grading of answers that read a clock. The student's code runs in the sandbox. */
 import { expect, test } from 'vitest';
-import { countFromReply, countFromRequest, expireByTimers } from '../sim-core/testing/leases.ts';
-import { toSource } from '../sim-core/testing/user-protocol.ts';
+import {
+  countFromReply,
+  countFromRequest,
+  expireByTimers,
+} from '../sim-core/testing/authoring/leases.ts';
+import { toSource } from '../sim-core/testing/authoring/user-protocol.ts';
 import { gradeSource } from './grade-source.ts';
 
 function grade(answer, solution = countFromRequest(500)) {

@@ -7,7 +7,7 @@ import type { ParsedLink } from '../sim-core/spec/link.ts';
 import { compareReplay } from '../sim-core/spec/replay.ts';
 import type { RunResult } from '../sim-core/run/run.ts';
 import { parseSpec, parseLink } from '../sim-core/spec/schema.ts';
-import { summarizeRun } from '../sim-core/run/example.ts';
+import { summarizeRun } from '../sim-core/run/steps/example.ts';
 import { writeRunLink } from '../sim-core/spec/link.ts';
 import { unwrap } from './input-error.ts';
 import type { Run, RunSpec } from './runs.ts';

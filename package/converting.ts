@@ -1,9 +1,9 @@
 /** The library's `convert`. */
-import { parseAssumptions } from '../sim-core/checkers/assumptions.ts';
+import { parseAssumptions } from '../sim-core/checkers/claims/assumptions.ts';
 import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
-import { exportRecording, findExportFormat } from '../sim-core/formats/exports/export.ts';
+import { exportRecording, findExportFormat } from '../sim-core/formats/export.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
-import { openFiles } from '../sim-core/formats/imports/open.ts';
+import { openFiles } from '../sim-core/formats/open/open.ts';
 import { readAnnotation } from '../sim-core/trace/annotation-columns.ts';
 import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.ts';
 import { InputError, unwrap, validateCount } from './input-error.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ERROR_CODES } from '../sim-core/base/result.ts';
-import { VERDICT_CODES } from '../sim-core/checkers/claim.ts';
+import { VERDICT_CODES } from '../sim-core/checkers/claims/claim.ts';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../sim-core/spec/protocol-link.ts';
 import { check, convert, judge, run, shrink } from './index.ts';

@@ -1,17 +1,17 @@
 /** Tolerant replay of a run's steps, for the test that `lightcone shrink --test` prints. */
-import { suggest } from '../sim-core/base/nearest.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
-import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
+import { suggest } from '../sim-core/base/text/nearest.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
+import type { Intervention, Step } from '../sim-core/kernel/schedule/interventions.ts';
 import { prepareRun, type PreparedRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
 import { findClaimId } from '../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { findSteps, withSteps } from '../sim-core/run/steps.ts';
+import { findSteps, withSteps } from '../sim-core/spec/steps.ts';
 import {
   describeIntervention,
   describeStep,
   describeNotApplied,
-} from '../sim-core/lesson/describe-fault.ts';
+} from '../sim-core/lesson/words/describe-fault.ts';
 import { toRun } from './convert.ts';
 import { InputError, unwrap } from './input-error.ts';
 import { isProtocolInput } from './protocol-input.ts';

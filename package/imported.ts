@@ -13,7 +13,7 @@ import { createImportedTest } from '../sim-core/authoring/source/limits/read-cod
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { ok } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { toSeedSpec } from '../sim-core/run/example.ts';
+import { toSeedSpec } from '../sim-core/run/steps/example.ts';
 import { buildCluster, runCluster } from '../sim-core/run/run.ts';
 import { InputError, unwrap } from './input-error.ts';
 import { readClosure } from './read-closure.ts';

@@ -32,7 +32,7 @@ import type { Counterexample, ExploreOptions, ExploreRow, ShrinkOptions } from '
 import type { CheckOptions, Run, RunInput, RunOptions, RunSpec, Trace } from './runs.ts';
 
 export * from '../sim-core/authoring/api/public.ts';
-export { API_VERSION } from '../sim-core/base/api-version.ts';
+export { API_VERSION } from '../sim-core/conventions/api-version.ts';
 export type { ErrorCode } from '../sim-core/base/result.ts';
 export { InputError } from './input-error.ts';
 export type { CheckOptions, CheckRow, Lesson, Run, RunOptions, RunSpec, Trace };

@@ -1,5 +1,5 @@
 /** Errors for invalid input, as distinct from internal errors. */
-import { quoted } from '../sim-core/base/quoted.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import type { Details, ErrorCode, Result } from '../sim-core/base/result.ts';
 
 /** Invalid input. The message is written for the user who supplied it. */

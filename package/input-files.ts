@@ -1,8 +1,8 @@
 /** Validation of the files that a caller passes to `judge` and `convert`. */
-import { quoted } from '../sim-core/base/quoted.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { toInputFile } from '../sim-core/formats/imports/given.ts';
-import { findCandidate } from '../sim-core/formats/imports/sketch/candidate.ts';
-import { readSketchFile, type SketchFile } from '../sim-core/formats/imports/sketch/read.ts';
+import { findCandidate } from '../sim-core/sketches/files/candidate.ts';
+import { readSketchFile, type SketchFile } from '../sim-core/sketches/files/read.ts';
 import type { ImportOptions, InputFile } from '../sim-core/formats/imports/source.ts';
 import type { FileContent, NamedFile } from './files.ts';
 import { InputError, unwrap } from './input-error.ts';

@@ -1,7 +1,7 @@
 /** Library API for checking histories against a model. */
 import type { Json } from '../sim-core/base/json.ts';
 import type { Result } from '../sim-core/base/result.ts';
-import { parseAssumptions } from '../sim-core/checkers/assumptions.ts';
+import { parseAssumptions } from '../sim-core/checkers/claims/assumptions.ts';
 import { findConsistency } from '../sim-core/checkers/consistency.ts';
 import { FORMAT, VERSION } from '../sim-core/formats/exchange/history-file.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
@@ -11,7 +11,7 @@ import {
   readForJudging,
   readOwnHistory,
   type JudgeInput,
-} from '../sim-core/formats/imports/judge-files.ts';
+} from '../sim-core/formats/open/judge-files.ts';
 import type { ImportOptions } from '../sim-core/formats/imports/source.ts';
 import type { FileContent, NamedFile } from './files.ts';
 import { validateCount, unwrap } from './input-error.ts';

@@ -1,6 +1,6 @@
 /** The forms in which the library takes a user's protocol. */
 import type { Protocol } from '../sim-core/authoring/api/protocol.ts';
-import { decodeFileText } from '../sim-core/base/file-text.ts';
+import { decodeFileText } from '../sim-core/base/text/file-text.ts';
 import { InputError } from './input-error.ts';
 
 /** A protocol's source text. Its code runs directly, with all the rights of the caller. */

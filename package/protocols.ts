@@ -1,6 +1,6 @@
 /** Library API for the jobs `check`, `explore` and `shrink`. */
 import { getDetails } from '../sim-core/base/result.ts';
-import type { VerdictDetails } from '../sim-core/checkers/claim.ts';
+import type { VerdictDetails } from '../sim-core/checkers/claims/claim.ts';
 import { runJob } from '../sim-core/jobs/execute.ts';
 import type { CheckRow, ClaimSearch, ExampleRun, Timing } from '../sim-core/lesson/check-row.ts';
 import { DEFAULT_CHECK_STATES } from '../sim-core/lesson/coverage.ts';
@@ -14,7 +14,7 @@ import {
   replayExample,
   runExample,
   writeExampleLink,
-} from '../sim-core/run/example.ts';
+} from '../sim-core/run/steps/example.ts';
 import { fixParameters } from '../sim-core/run/fix-parameters.ts';
 import { findScenario, getConfiguration } from '../sim-core/run/prepare.ts';
 import { parseSpec, type PartialSpec } from '../sim-core/spec/schema.ts';

@@ -1,16 +1,16 @@
 /** Library API for single runs and traces. */
 import { assert } from '../sim-core/base/assert.ts';
-import type { Judgement } from '../sim-core/checkers/claim.ts';
-import type { Measurement } from '../sim-core/checkers/measure.ts';
+import type { Judgement } from '../sim-core/checkers/claims/claim.ts';
+import type { Measurement } from '../sim-core/checkers/claims/measure.ts';
 import { writeHistory } from '../sim-core/formats/exchange/write-history.ts';
-import type { Intervention } from '../sim-core/kernel/interventions.ts';
-import { checkOldRules } from '../sim-core/run/check-old-rules.ts';
-import { findCauses } from '../sim-core/run/explain-correction.ts';
+import type { Intervention } from '../sim-core/kernel/schedule/interventions.ts';
+import { checkOldRules } from '../sim-core/run/corrections/check-old-rules.ts';
+import { findCauses } from '../sim-core/run/corrections/explain-correction.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster, type RunResult } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import type { ParsedLink } from '../sim-core/spec/link.ts';
-import type { VerdictFlags } from '../sim-core/lesson/verdict-flags.ts';
+import type { VerdictFlags } from '../sim-core/lesson/words/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
@@ -20,7 +20,7 @@ import type { History } from './judging.ts';
 import type { ProtocolInput } from './protocol-input.ts';
 import { withRequest } from './with-protocol.ts';
 
-export type { Intervention } from '../sim-core/kernel/interventions.ts';
+export type { Intervention } from '../sim-core/kernel/schedule/interventions.ts';
 
 /** The complete input of a run. Omitted fields take the lesson's defaults. */
 export interface RunSpec {

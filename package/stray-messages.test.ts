@@ -1,6 +1,6 @@
 /** A message for a role with constants, helpers or computed waits, in a file and imported. */
 import { expect, test } from 'vitest';
-import { getVerdict, importBody, loadBody } from '../sim-core/testing/user-protocol.ts';
+import { getVerdict, importBody, loadBody } from '../sim-core/testing/authoring/user-protocol.ts';
 import { check, protocol } from './index.ts';
 import { readClosure } from './read-closure.ts';
 

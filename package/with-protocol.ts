@@ -1,7 +1,7 @@
 /** Conversion of the library's inputs into scenarios. Each call gets a fresh scenario. */
 import { loadProtocolSource } from '../quickjs/load-source.ts';
 import { addToday } from '../quickjs/load-today.ts';
-import { borrowRealm } from '../sim-core/base/realm.ts';
+import { borrowRealm } from '../sim-core/conventions/realm.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../sim-core/spec/protocol-link.ts';

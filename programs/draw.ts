@@ -1,7 +1,7 @@
 /** Seeded random numbers for plans and runs. */
-import type { Choices } from '../sim-core/base/choices.ts';
-import { uniformBelow } from '../sim-core/base/integers.ts';
-import { keyedRng } from '../sim-core/base/rng.ts';
+import type { Choices } from '../sim-core/base/random/choices.ts';
+import { uniformBelow } from '../sim-core/base/random/integers.ts';
+import { keyedRng } from '../sim-core/base/random/rng.ts';
 import type { Micros } from '../sim-core/base/time.ts';
 
 /** Returns an integer from 0 to `count - 1`. */

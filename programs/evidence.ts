@@ -3,9 +3,9 @@
  * in which no run tests anything has no verdict.
  */
 import { getItem } from '../sim-core/base/checked.ts';
-import { countLarge, formatNumber } from '../sim-core/base/format.ts';
+import { countLarge, formatNumber } from '../sim-core/base/text/format.ts';
 import { sum } from '../sim-core/base/lists.ts';
-import { groupBy } from '../sim-core/checkers/linearizability-parts.ts';
+import { groupBy } from '../sim-core/checkers/linearizability/linearizability-parts.ts';
 import { mergeUntested } from '../sim-core/checkers/transactions/untested.ts';
 import type { Warning } from '../sim-core/checkers/workloads/workload.ts';
 import type { Conclusion } from './report.ts';

@@ -1,5 +1,5 @@
 /** A closer look at the run that decides a test: its repetition, its shrinking and its figure. */
-import { capitalise, count, countLarge } from '../sim-core/base/format.ts';
+import { capitalise, count, countLarge } from '../sim-core/base/text/format.ts';
 import type { Result } from '../sim-core/base/result.ts';
 import { drawFigure } from './figure/figure.ts';
 import type { Plan } from './options.ts';

@@ -2,7 +2,7 @@
  * The job of a test. Each seed is a task, and the first failure ends the test. A follow-up then
  * explains that run. A run in real time does not repeat, so it draws its own figure.
  */
-import { MAX_SEED } from '../sim-core/base/rng.ts';
+import { MAX_SEED } from '../sim-core/base/random/rng.ts';
 import { takeShard, type Job } from '../sim-core/jobs/job.ts';
 import { drawRun, explainRun, type ExplainOptions } from './explain.ts';
 import type { TestReport } from './options.ts';

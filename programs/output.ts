@@ -1,5 +1,5 @@
 /** The standard output and standard error of one process, as lines, with a limit on floods. */
-import { shorten } from '../sim-core/base/packed.ts';
+import { shorten } from '../sim-core/conventions/packed.ts';
 
 /** Limits on the output that nobody has taken yet. In virtual time, that is one step's. */
 const MAX_LINES = 200_000;

@@ -1,7 +1,7 @@
 /** Preparation of a test, and its executor in the calling thread. All front ends share both. */
 import { basename } from 'node:path';
-import { suggest } from '../sim-core/base/nearest.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
+import { suggest } from '../sim-core/base/text/nearest.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { TaskQueue, type Shard } from '../sim-core/jobs/job.ts';
 import { createTestJob, type TestJob, type TestSpec, type TestTask } from './job.ts';

@@ -1,6 +1,6 @@
 /** Loading of the program that the user names. Nothing else in Lightcone runs a path. */
 import { readFileSync, statSync } from 'node:fs';
-import { decodeLoosely, EMPTY_FILE_ERROR } from '../sim-core/base/file-text.ts';
+import { decodeLoosely, EMPTY_FILE_ERROR } from '../sim-core/base/text/file-text.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import type { GoProgram } from './go/build.ts';
 import type { JavaScriptProgram } from './javascript/compile.ts';

@@ -1,8 +1,8 @@
 /** Validation of a plan that a caller of the library has stored. */
 import * as z from 'zod/mini';
-import { isObject, type Fields } from '../sim-core/base/fields.ts';
+import { isObject, type Fields } from '../sim-core/base/text/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
-import { MAX_SEED } from '../sim-core/base/rng.ts';
+import { MAX_SEED } from '../sim-core/base/random/rng.ts';
 import type { Plan } from './options.ts';
 import { TAIL_SECONDS } from './run/hard-plan.ts';
 import { SECOND } from './run/plan.ts';

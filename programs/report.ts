@@ -1,8 +1,8 @@
 /** The parts of a test, their merger, and the report. A merge of shards loads no program. */
-import { countLarge, formatNumber } from '../sim-core/base/format.ts';
+import { countLarge, formatNumber } from '../sim-core/base/text/format.ts';
 import { sum } from '../sim-core/base/lists.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
-import { groupBy } from '../sim-core/checkers/linearizability-parts.ts';
+import { groupBy } from '../sim-core/checkers/linearizability/linearizability-parts.ts';
 import { isUntested } from '../sim-core/checkers/transactions/untested.ts';
 import { countAll, findLackOfEvidence, findRefusal, getWarnings } from './evidence.ts';
 import type { Latencies, TestReport } from './options.ts';

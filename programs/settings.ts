@@ -1,8 +1,8 @@
 /** The settings of a test: Maelstrom's flags with its meanings and defaults, and a few of ours. */
-import { suggest } from '../sim-core/base/nearest.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
+import { suggest } from '../sim-core/base/text/nearest.ts';
+import { quoted } from '../sim-core/base/text/quoted.ts';
 import { err, ok, ProblemError, type Result } from '../sim-core/base/result.ts';
-import { MAX_SEED } from '../sim-core/base/rng.ts';
+import { MAX_SEED } from '../sim-core/base/random/rng.ts';
 import type { Nemesis } from './options.ts';
 import { getLongRecovery, HARD_SEED, listEffective } from './run/hard-plan.ts';
 import { SERVICES } from './services/all.ts';

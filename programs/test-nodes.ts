@@ -1,6 +1,6 @@
 /** The library's `testNodes`. It is an entry point of its own, because only Node can load it. */
 import { fileURLToPath } from 'node:url';
-import { checkUnknownFields } from '../sim-core/base/fields.ts';
+import { checkUnknownFields } from '../sim-core/base/text/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import type { Plan, TestOptions, TestResult } from './options.ts';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline, type TestInput } from './prepare.ts';

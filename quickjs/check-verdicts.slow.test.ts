@@ -1,6 +1,11 @@
 /** Stuck operations, deadlocks and small random ranges give the same rows inside QuickJS. */
 import { expect, test } from 'vitest';
-import { loadSource, TestProtocol, toSource, unwrap } from '../sim-core/testing/user-protocol.ts';
+import {
+  loadSource,
+  TestProtocol,
+  toSource,
+  unwrap,
+} from '../sim-core/testing/authoring/user-protocol.ts';
 import { loadAssets } from './assets.ts';
 import { loadIsolatedScenario } from './load.ts';
 

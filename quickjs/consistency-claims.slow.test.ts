@@ -1,6 +1,6 @@
 /** The claims about a history also work for a protocol inside QuickJS. */
 import { expect, test } from 'vitest';
-import { TestProtocol, toSource, unwrap } from '../sim-core/testing/user-protocol.ts';
+import { TestProtocol, toSource, unwrap } from '../sim-core/testing/authoring/user-protocol.ts';
 import { loadAssets } from './assets.ts';
 import { loadIsolatedScenario } from './load.ts';
 

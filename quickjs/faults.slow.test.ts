@@ -1,6 +1,11 @@
 /** Limits, constraints, jumps and recurring faults give the same results inside QuickJS. */
 import { expect, test } from 'vitest';
-import { loadBody, TestProtocol, toSource, unwrap } from '../sim-core/testing/user-protocol.ts';
+import {
+  loadBody,
+  TestProtocol,
+  toSource,
+  unwrap,
+} from '../sim-core/testing/authoring/user-protocol.ts';
 import { loadAssets } from './assets.ts';
 import { loadIsolatedScenario } from './load.ts';
 

@@ -1,8 +1,8 @@
 /** A lesson has the same data, question and answer key in QuickJS as in the host. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { findQuestion } from '../sim-core/explore/outcome-rates.ts';
-import { loadSource, unwrap } from '../sim-core/testing/user-protocol.ts';
+import { findQuestion } from '../sim-core/explore/seeds/outcome-rates.ts';
+import { loadSource, unwrap } from '../sim-core/testing/authoring/user-protocol.ts';
 import { loadAssets } from './assets.ts';
 import { loadIsolatedScenario } from './load.ts';
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
 import { finish } from '../sim-core/base/computation.ts';
-import { searchProtocol } from '../sim-core/explore/search-protocol.ts';
-import { toSeedSpec } from '../sim-core/run/example.ts';
+import { searchProtocol } from '../sim-core/explore/exhaustive/search-protocol.ts';
+import { toSeedSpec } from '../sim-core/run/steps/example.ts';
 import { run } from '../sim-core/run/run.ts';
 import { loadAssets } from './assets.ts';
 import { DEFAULT_LIMITS, loadIsolatedProgram } from './load.ts';

@@ -2,13 +2,17 @@
 import { expect, test } from 'vitest';
 import { loadTrustedScenario, whyQuickJS } from '../sim-core/authoring/source/load-trusted.ts';
 import { runJob } from '../sim-core/jobs/execute.ts';
-import { toSeedSpec } from '../sim-core/run/example.ts';
+import { toSeedSpec } from '../sim-core/run/steps/example.ts';
 import { run } from '../sim-core/run/run.ts';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { compareReplay } from '../sim-core/spec/replay.ts';
-import { COUNTERS, NATIVE_CASES, QUICKJS_CASES } from '../sim-core/testing/engine-cases.ts';
-import { observeCase, toCaseSource } from '../sim-core/testing/engine-cases.ts';
-import { toSource } from '../sim-core/testing/user-protocol.ts';
+import {
+  COUNTERS,
+  NATIVE_CASES,
+  QUICKJS_CASES,
+} from '../sim-core/testing/authoring/engine-cases.ts';
+import { observeCase, toCaseSource } from '../sim-core/testing/authoring/engine-cases.ts';
+import { toSource } from '../sim-core/testing/authoring/user-protocol.ts';
 import { loadAssets } from './assets.ts';
 import { loadProtocolSource } from './load-source.ts';
 import { DEFAULT_LIMITS, loadIsolatedScenario } from './load.ts';

@@ -3,14 +3,18 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
 import { finish } from '../sim-core/base/computation.ts';
-import { searchProtocol } from '../sim-core/explore/search-protocol.ts';
-import { toSeedSpec } from '../sim-core/run/example.ts';
+import { searchProtocol } from '../sim-core/explore/exhaustive/search-protocol.ts';
+import { toSeedSpec } from '../sim-core/run/steps/example.ts';
 import { run } from '../sim-core/run/run.ts';
 import { byDepth, chooseShare } from '../sim-core/testing/depth.ts';
-import { ORDINARY_DATA } from '../sim-core/testing/ordinary-data.ts';
-import { createDraws, createRandomMachine, EVENTS } from '../sim-core/testing/random-machines.ts';
-import { send, writeMachine } from '../sim-core/testing/user-machine.ts';
-import { toSource } from '../sim-core/testing/user-protocol.ts';
+import { ORDINARY_DATA } from '../sim-core/testing/authoring/ordinary-data.ts';
+import {
+  createDraws,
+  createRandomMachine,
+  EVENTS,
+} from '../sim-core/testing/authoring/random-machines.ts';
+import { send, writeMachine } from '../sim-core/testing/authoring/user-machine.ts';
+import { toSource } from '../sim-core/testing/authoring/user-protocol.ts';
 import { loadAssets } from './assets.ts';
 import { loadIsolatedScenario } from './load.ts';
 

@@ -5,7 +5,7 @@
 import type { Family } from '../sim-core/lesson/family.ts';
 import type { IntroductionCard } from '../sim-core/lesson/introduction.ts';
 import { toLessonCard, type LessonCard, type ThemeInfo } from '../sim-core/lesson/lesson.ts';
-import { MODELS_ID } from '../sim-core/lesson/model-id.ts';
+import { MODELS_ID } from '../sim-core/spec/model-id.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { FAMILIES } from './families.ts';
 import { STARTER_IDS } from './starters.ts';

@@ -1,14 +1,14 @@
 /** Coverage of safety claims (model-checked or sampled), compared with actual searches. */
 import { describe, expect, it } from 'vitest';
-import { checkRows } from '../sim-core/explore/check.ts';
+import { checkRows } from '../sim-core/explore/seeds/check.ts';
 import { searchLesson } from './testing/search-lesson.ts';
-import { searchAll } from '../sim-core/explore/states/search.ts';
-import { tallyRuns } from '../sim-core/explore/tally.ts';
+import { searchAll } from '../sim-core/explore/exhaustive/search.ts';
+import { tallyRuns } from '../sim-core/explore/seeds/tally.ts';
 import { assert } from '../sim-core/base/assert.ts';
-import { computeCoverage, withCoverage } from '../sim-core/run/claim-coverage.ts';
+import { computeCoverage, withCoverage } from '../sim-core/run/display/claim-coverage.ts';
 import type { Scenario, MinimalModel } from '../sim-core/lesson/scenario.ts';
 import { SCENARIOS } from './all.ts';
-import { describeCoverageLimits } from '../sim-core/lesson/describe-budgets.ts';
+import { describeCoverageLimits } from '../sim-core/lesson/words/describe-budgets.ts';
 
 describe('the stored search results (`npm run update`)', () => {
   it('list exactly the variants that have a minimal model', () => {

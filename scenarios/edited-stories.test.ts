@@ -9,10 +9,10 @@ import {
   pause,
   restart,
 } from '../sim-core/network/faults.ts';
-import { runForDisplay } from '../sim-core/run/display-run.ts';
+import { runForDisplay } from '../sim-core/run/display/display-run.ts';
 import { SCENARIOS } from './all.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
-import { describeFault } from '../sim-core/lesson/describe-fault.ts';
+import { describeFault } from '../sim-core/lesson/words/describe-fault.ts';
 
 function tell(run: string, ...interventions): string {
   const [scenario, variant, seed] = run.split(' ');

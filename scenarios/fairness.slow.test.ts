@@ -1,7 +1,7 @@
 /** Fair questions: no question repeats, and answering without reading does not pay. */
 import { describe, expect, it } from 'vitest';
 import { listAskedSpecs } from './testing/stored/outcomes.ts';
-import { findQuestion } from '../sim-core/explore/outcome-rates.ts';
+import { findQuestion } from '../sim-core/explore/seeds/outcome-rates.ts';
 import {
   isCorrectAnswer,
   listCorrectChoices,

@@ -3,7 +3,7 @@
  * asynchronous. All code is loaded before a run starts, never during it.
  */
 import { isLiveId } from '../sim-core/lesson/live.ts';
-import { isModelId } from '../sim-core/lesson/model-id.ts';
+import { isModelId } from '../sim-core/spec/model-id.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import type { Settings } from '../sim-core/spec/spec.ts';
 import { loadLiveScenariosFor } from './load-live.ts';

@@ -1,7 +1,7 @@
 /** Verdicts and diagnoses after a crash in the middle of a step. */
 import { expect, it } from 'vitest';
 import { ms } from '../sim-core/base/time.ts';
-import { when } from '../sim-core/kernel/script.ts';
+import { when } from '../sim-core/kernel/schedule/script.ts';
 import { crashAfter } from '../sim-core/testing/crash-after.ts';
 import { findCorrections } from '../sim-core/lesson/corrections.ts';
 import { restart } from '../sim-core/network/faults.ts';

@@ -1,6 +1,6 @@
 /** The two forms of a question, and how answers to each are read and marked. */
 import { describe, expect, it } from 'vitest';
-import { findQuestion } from '../sim-core/explore/outcome-rates.ts';
+import { findQuestion } from '../sim-core/explore/seeds/outcome-rates.ts';
 import { createLessonMarker } from '../sim-core/teaching/mark.ts';
 import { readAnswers } from '../sim-core/teaching/read-answers.ts';
 import { writeAnswers } from '../sim-core/teaching/submission.ts';

@@ -1,7 +1,7 @@
 /** Properties of runs that one lesson can show. `testing/sweep/properties.ts` has the others. */
 import { describe, expect, it } from 'vitest';
-import type { Choices } from '../sim-core/base/choices.ts';
-import { keyedRng } from '../sim-core/base/rng.ts';
+import type { Choices } from '../sim-core/base/random/choices.ts';
+import { keyedRng } from '../sim-core/base/random/rng.ts';
 import type { Cluster } from '../sim-core/lesson/scenario.ts';
 import { buildCluster, run } from '../sim-core/run/run.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';

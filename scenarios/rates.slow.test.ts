@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { chooseShare } from '../sim-core/testing/depth.ts';
-import { loadSource } from '../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../sim-core/testing/authoring/user-protocol.ts';
 import { SCENARIOS as MODELS } from './models/scenarios.ts';
 import { LessonRuns } from './testing/sweep/lesson-runs.ts';
 import { findWrongRates } from './testing/sweep/rates.ts';

@@ -1,12 +1,12 @@
 /** Shrinking of selected lessons, whose shortest runs are known. */
 import { describe, expect, it } from 'vitest';
-import { startMinimizing, type MinimizeOptions } from '../sim-core/explore/minimize.ts';
+import { startMinimizing, type MinimizeOptions } from '../sim-core/explore/shrink/minimize.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { crash, restart } from '../sim-core/network/faults.ts';
-import { describeSteps, openGuidedTrace } from '../sim-core/run/describe-steps.ts';
-import { extractSteps } from '../sim-core/run/extract-steps.ts';
+import { describeSteps, openGuidedTrace } from '../sim-core/run/steps/describe-steps.ts';
+import { extractSteps } from '../sim-core/run/steps/extract-steps.ts';
 import { run } from '../sim-core/run/run.ts';
-import { findSteps, withSteps } from '../sim-core/run/steps.ts';
+import { findSteps, withSteps } from '../sim-core/spec/steps.ts';
 import type { RunSpec } from '../sim-core/spec/spec.ts';
 import { SCENARIOS } from './all.ts';
 import { findFailingRun } from './testing/failing.ts';

@@ -1,6 +1,6 @@
 /** Model checking of the store, compared with all its interleavings under faults. */
 import { describe, expect, it } from 'vitest';
-import { measureCoverage } from '../sim-core/explore/states/coverage.ts';
+import { measureCoverage } from '../sim-core/explore/exhaustive/coverage.ts';
 import { countOrders, countPaths } from '../sim-core/testing/paths.ts';
 import { SCENARIOS as RAFT } from './raft/scenarios.ts';
 import { SCENARIOS } from './store/scenarios.ts';

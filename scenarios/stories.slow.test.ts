@@ -1,6 +1,6 @@
 /** Checks the wording of every story step that occurs in a variant's run with the lesson's seed. */
 import { expect, it } from 'vitest';
-import { fillSentence } from '../sim-core/lesson/fill-sentence.ts';
+import { fillSentence } from '../sim-core/lesson/words/fill-sentence.ts';
 import type { Variant } from '../sim-core/lesson/lesson.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { watchStory } from '../sim-core/lesson/story.ts';

@@ -1,6 +1,6 @@
 /** Regression tests for story sentences that were once shown in runs where they were false. */
 import { describe, expect, it } from 'vitest';
-import type { Intervention } from '../sim-core/kernel/interventions.ts';
+import type { Intervention } from '../sim-core/kernel/schedule/interventions.ts';
 import { ms } from '../sim-core/base/time.ts';
 import { run } from '../sim-core/run/run.ts';
 import type { RunSpec } from '../sim-core/spec/spec.ts';

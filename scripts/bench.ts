@@ -6,7 +6,7 @@
  * first search seed of the bugs section.
  */
 import { parseNumber, readArguments } from '../cli/arguments.ts';
-import { MAX_SEED } from '../sim-core/base/rng.ts';
+import { MAX_SEED } from '../sim-core/base/random/rng.ts';
 import { roundFigure } from './bench/figure.ts';
 import type { BenchOptions } from './bench/sections.ts';
 import { enableTinyWorkloads } from './bench/workload.ts';

@@ -10,7 +10,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { startVitest } from 'vitest/node';
-import { count } from '../sim-core/base/format.ts';
+import { count } from '../sim-core/base/text/format.ts';
 import { DEPTH } from '../sim-core/testing/depth.ts';
 import { computeKeys, isUnitTest } from './changed/keys.ts';
 import { ROOT } from './command.ts';

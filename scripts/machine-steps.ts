@@ -6,7 +6,7 @@
  *                      has (if there are none, with the first that handles an input)
  *     <lesson>...      every state machine of every variant of these lessons
  */
-import { listMachines } from '../sim-core/run/inspect-machines.ts';
+import { listMachines } from '../sim-core/run/display/inspect-machines.ts';
 import { buildCluster, runCluster } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../sim-core/spec/spec.ts';

@@ -3,7 +3,7 @@
  * each variant, and how often each choice is a run's outcome over 200 seeds.
  */
 import { LOADERS } from '../scenarios/loaders.ts';
-import { findQuestion } from '../sim-core/explore/outcome-rates.ts';
+import { findQuestion } from '../sim-core/explore/seeds/outcome-rates.ts';
 import { describeSetting } from '../sim-core/lesson/lesson.ts';
 import { listCorrectChoices, type PosedQuestion } from '../sim-core/lesson/question.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';

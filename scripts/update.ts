@@ -7,7 +7,7 @@
  *     npm run update                   every lesson
  *     npm run update -- --lists        only the lists of lessons and families
  */
-import { nearest } from '../sim-core/base/nearest.ts';
+import { nearest } from '../sim-core/base/text/nearest.ts';
 import { readFingerprints } from '../scenarios/testing/stored/fingerprints.ts';
 import { findFamilies, readText } from '../sim-core/testing/repository.ts';
 import { generateDeclarations } from './update/declared.ts';

@@ -5,7 +5,7 @@
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { byDepth } from '../../sim-core/testing/depth.ts';
-import { createDraws } from '../../sim-core/testing/random-machines.ts';
+import { createDraws } from '../../sim-core/testing/authoring/random-machines.ts';
 import { FakeBrowser, FakeWindow } from '../testing/fake-browser.ts';
 
 const SEEDS = byDepth(150, 1500);

@@ -1,5 +1,5 @@
 /** Initial view state for a newly loaded run, taken from the link or from the previous run. */
-import { count } from '../../sim-core/base/format.ts';
+import { count } from '../../sim-core/base/text/format.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { LinkView, ComparedRun } from '../../sim-core/spec/link.ts';
 import { isInTransit } from '../../sim-core/trace/event.ts';

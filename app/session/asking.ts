@@ -6,7 +6,7 @@
  * inspector and the URL cannot reveal the outcome. The worker derives the question and its answer
  * from the run.
  */
-import { count } from '../../sim-core/base/format.ts';
+import { count } from '../../sim-core/base/text/format.ts';
 import { storeInEntry } from '../ui/page/address-bar.ts';
 import { createTabFlag, type TabFlag } from '../ui/page/tab-storage.ts';
 import { findFrame } from '../model/figure/frames/frames.ts';

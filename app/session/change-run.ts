@@ -7,7 +7,7 @@
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { isExtended, withoutExtension } from '../../sim-core/lesson/edited-end.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import { withoutEdits, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { prefersReducedMotion } from '../ui/page/motion.ts';
 import { hasSpec, openRun, type OpenRun } from '../model/run/open-run.ts';

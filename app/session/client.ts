@@ -2,13 +2,13 @@
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { JobName, JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import type { Accidents } from '../../sim-core/run/live/accidents.ts';
 import type { LiveRequest, LiveView } from '../../sim-core/run/live/view.ts';
-import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
-import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
+import type { NodeMachine, ExplainedStep } from '../../sim-core/run/display/inspect-machines.ts';
+import type { CorrectionReport } from '../../sim-core/run/corrections/explain-correction.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
-import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
+import type { CoverageByClaim } from '../../sim-core/run/display/claim-coverage.ts';
 import { upgradeSpec } from '../../sim-core/spec/protocol-link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { FetchError, classifyLoadError, trackPending } from '../ui/page/loads.ts';

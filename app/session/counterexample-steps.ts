@@ -4,8 +4,8 @@
  * a run that stops early would make any change look like a fix.
  */
 import { isObservation } from '../../sim-core/lesson/observation.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
-import { findSteps } from '../../sim-core/run/steps.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
+import { findSteps } from '../../sim-core/spec/steps.ts';
 import type { Intervention, RunSpec } from '../../sim-core/spec/spec.ts';
 
 /** Returns the spec to try first. Only a user's protocol changes. */

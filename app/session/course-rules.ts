@@ -2,7 +2,7 @@
  * The rules by which the open course hides and withholds parts of a run. Most visits have no
  * course, so their code (`courses/rules.ts`) loads only when one is open.
  */
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
 import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
 import { reportPageError } from '../ui/failures/page-error.ts';

@@ -1,6 +1,6 @@
 /** Session store: the current route, the open run, and the notices about it. */
-import { describeTcpDuplicate } from '../../sim-core/lesson/tcp-notice.ts';
-import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
+import { describeTcpDuplicate } from '../../sim-core/lesson/words/tcp-notice.ts';
+import type { CorrectionReport } from '../../sim-core/run/corrections/explain-correction.ts';
 import type { ExploreFields, Link, LinkView } from '../../sim-core/spec/link.ts';
 import type { Replay } from '../../sim-core/spec/replay.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';

@@ -2,7 +2,7 @@
  * Gallery filter. It is stored in the URL, so that Back and reload restore it:
  * `#/?theme=consensus&system=raft&find=split+vote`.
  */
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import type { LessonCard, Theme } from '../../sim-core/lesson/lesson.ts';
 import { SYSTEMS, THEMES } from '../../scenarios/cards.ts';
 import { createStore } from '../ui/page/state.ts';

@@ -1,6 +1,6 @@
 /** The error for a URL that opens no run, with links that let the user continue. */
 import { CARDS } from '../../scenarios/cards.ts';
-import { nearest } from '../../sim-core/base/nearest.ts';
+import { nearest } from '../../sim-core/base/text/nearest.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { findLesson } from '../../sim-core/lesson/resolve.ts';
 import type { PageProblem } from './current.ts';

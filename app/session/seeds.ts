@@ -1,5 +1,5 @@
 /** Seed navigation: the next seed, or the next seed in which the race occurs. */
-import { MAX_SEED } from '../../sim-core/base/rng.ts';
+import { MAX_SEED } from '../../sim-core/base/random/rng.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { hasRaceOccurred } from '../model/run/race.ts';
 import { requestRun } from './client.ts';

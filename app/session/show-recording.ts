@@ -2,7 +2,7 @@
  * Opens files as a recording. Each recording gets an address of its own, so that Back and Forward
  * work. The files are not in that address, so after a reload it leads to the home page.
  */
-import { toPageWording } from '../../sim-core/checkers/remedies.ts';
+import { toPageWording } from '../../sim-core/checkers/claims/remedies.ts';
 import type { ImportOptions } from '../../sim-core/formats/imports/source.ts';
 import { openRecording } from '../model/run/open-recording.ts';
 import { arriveAtRecording } from '../model/run/recording-view.ts';

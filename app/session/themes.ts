@@ -1,6 +1,6 @@
 /** Lesson themes and systems. The themes are the gallery's topics. */
 import { SYSTEMS, THEMES } from '../../scenarios/cards.ts';
-import { capitalise } from '../../sim-core/base/format.ts';
+import { capitalise } from '../../sim-core/base/text/format.ts';
 import type { LessonCard, Theme, ThemeInfo } from '../../sim-core/lesson/lesson.ts';
 
 export interface ThemeGroup extends ThemeInfo {

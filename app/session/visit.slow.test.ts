@@ -1,8 +1,8 @@
 /** Navigation while runs are pending. The latest request wins, and cancels a seed search. */
 import { beforeEach, expect, it, vi } from 'vitest';
-import { MAX_SEED } from '../../sim-core/base/rng.ts';
+import { MAX_SEED } from '../../sim-core/base/random/rng.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { editorStore, getOpenMenu, openMenu } from '../panels/editing/editor-state.ts';
 import { withIntervention } from '../panels/editing/offers/interventions.ts';

@@ -4,14 +4,14 @@
  */
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { hasOldRules, PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { SEARCHED_TODAY, upgradeSpec } from '../../sim-core/spec/protocol-link.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
-import { isModelId } from '../../sim-core/lesson/model-id.ts';
+import { isModelId } from '../../sim-core/spec/model-id.ts';
 import { mayBeOutdated } from '../../sim-core/spec/stamp.ts';
 import { loadCardsFor } from '../model/run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';

@@ -1,6 +1,6 @@
 /** Sample runs for tests, as the worker would send them. They default to the first lesson. */
 import { SCENARIOS } from '../../scenarios/all.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { messageAt } from '../panels/editing/offers/message.ts';

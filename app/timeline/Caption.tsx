@@ -1,6 +1,6 @@
 /** Caption below the diagram: its controls, a note of what is hidden, and the legend. */
 import type { ReactNode } from 'react';
-import { count } from '../../sim-core/base/format.ts';
+import { count } from '../../sim-core/base/text/format.ts';
 import styles from './caption.module.css';
 import timeline from './timeline.module.css';
 

@@ -9,7 +9,7 @@ import { labelBox } from '../model/canvas/label-placer.ts';
 import { getTimeScale } from '../model/axis/time-scale.ts';
 import type { OrderMark } from './marks/order.ts';
 import type { Scene } from './scene.ts';
-import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../sim-core/checkers/claims/evidence.ts';
 import type { PlotOptions } from './plot/plot.ts';
 import type { TraceIndex } from '../model/trace-index/trace-index.ts';
 import { history, buildOrder, type CallSpec } from './testing/history.ts';

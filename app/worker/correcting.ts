@@ -2,7 +2,7 @@
  * Correction requests. If a correction has changed the run that a link names, explains the change
  * and searches, in chunks, for a seed that shows the bug.
  */
-import { explainIncrementally } from '../../sim-core/run/explain-correction.ts';
+import { explainIncrementally } from '../../sim-core/run/corrections/explain-correction.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';

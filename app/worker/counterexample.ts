@@ -2,8 +2,8 @@
 import { assert } from '../../sim-core/base/assert.ts';
 import { generateTest } from '../../sim-core/jobs/generate-test.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { findTiming, replayExample } from '../../sim-core/run/example.ts';
-import { findSteps } from '../../sim-core/run/steps.ts';
+import { findTiming, replayExample } from '../../sim-core/run/steps/example.ts';
+import { findSteps } from '../../sim-core/spec/steps.ts';
 import { MAX_STEPS } from '../../sim-core/spec/intervention-schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { CounterexampleRun } from './job-messages.ts';

@@ -7,7 +7,7 @@ import { loadScenariosFor } from '../../scenarios/load.ts';
 import { LOADERS } from '../../scenarios/loaders.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import type { Settings } from '../../sim-core/spec/spec.ts';
 import type { AttemptResult, FailingRun } from '../../sim-core/teaching/challenge.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';

@@ -2,7 +2,7 @@
 import type { TaskResult } from '../../sim-core/jobs/job.ts';
 import type { JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { Timing } from '../../sim-core/lesson/check-row.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 
 /** One step of a job that several workers share. The page passes tasks and parts on, unread. */
 export type JobStep =

@@ -3,7 +3,7 @@
  * transitions that a selected step took.
  */
 import type { Result } from '../../sim-core/base/result.ts';
-import { listMachines, explainSteps } from '../../sim-core/run/inspect-machines.ts';
+import { listMachines, explainSteps } from '../../sim-core/run/display/inspect-machines.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';

@@ -5,7 +5,7 @@
 import { loadScenariosFor } from '../../scenarios/load.ts';
 import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import { startsWithQuestion } from '../../sim-core/spec/link-fields.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { opensLive } from '../../sim-core/lesson/live.ts';

@@ -2,7 +2,7 @@
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { addToday } from '../../quickjs/load-today.ts';
 import { assert } from '../../sim-core/base/assert.ts';
-import { realm } from '../../sim-core/base/realm.ts';
+import { realm } from '../../sim-core/conventions/realm.ts';
 import { toProblem, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';

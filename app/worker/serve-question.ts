@@ -1,7 +1,7 @@
 /** The run of a user's lesson, with its question. */
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { getParameters } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';

@@ -5,8 +5,8 @@
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { toProblem, type Result } from '../../sim-core/base/result.ts';
 import { omitFaultModel } from '../../sim-core/lesson/fault-model.ts';
-import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import { computeCoverage } from '../../sim-core/run/display/claim-coverage.ts';
+import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { getBuffers } from '../../sim-core/trace/columns.ts';

@@ -28,7 +28,7 @@ async function loadWork(request: WorkRequest): Promise<Responses> {
   // A script on the page can send a value of any type.
   const scenarios = (await loadScenarios(String(scenario), parameters)).map(withLatestBuild);
   if (request.type === 'introduction') {
-    const { runIntroduction } = await import('../../sim-core/run/introduction-run.ts');
+    const { runIntroduction } = await import('../../sim-core/run/display/introduction-run.ts');
     return [toRunResponse(request.id, runIntroduction(scenarios, scenario))].values();
   }
   const run = request.type === 'run' && takePrefetched(request.spec, request.asks ?? false);

@@ -6,7 +6,7 @@ import { loadProtocol } from '../../package/index.ts';
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { whyQuickJS } from '../../sim-core/authoring/source/load-trusted.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';
-import { toSeedSpec } from '../../sim-core/run/example.ts';
+import { toSeedSpec } from '../../sim-core/run/steps/example.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { packCode, unpackCode } from '../../sim-core/spec/protocol-code.ts';

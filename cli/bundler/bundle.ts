@@ -3,8 +3,8 @@
  * files. The used parts of the user's own keep their lines, and are compiled like the main file.
  */
 import type { Message, Metafile } from 'esbuild';
-import { decodeFileText, EMPTY_FILE_ERROR } from '../../sim-core/base/file-text.ts';
-import { FAILED, importsXState, stripNpm } from '../../sim-core/base/machine-file.ts';
+import { decodeFileText, EMPTY_FILE_ERROR } from '../../sim-core/base/text/file-text.ts';
+import { FAILED, importsXState, stripNpm } from '../../sim-core/conventions/machine-file.ts';
 import { err, ok, ProblemError, withLine } from '../../sim-core/base/result.ts';
 import type { Problem, Result } from '../../sim-core/base/result.ts';
 import { getLineBase } from '../../sim-core/base/source-line.ts';

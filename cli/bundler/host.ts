@@ -3,7 +3,11 @@
  * import would break its bundle for browsers.
  */
 import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild';
-import { stripNpm, VIEW_PACKAGES, XSTATE_MODULES } from '../../sim-core/base/machine-file.ts';
+import {
+  stripNpm,
+  VIEW_PACKAGES,
+  XSTATE_MODULES,
+} from '../../sim-core/conventions/machine-file.ts';
 
 export const getFiles = () => process.getBuiltinModule('node:fs');
 export const getModules = () => process.getBuiltinModule('node:module');

@@ -1,6 +1,6 @@
 /** Finds what a file uses of a package, so that a link need not carry the rest. */
 import { parse, type Identifier, type Literal, type Program } from 'acorn';
-import { ACTOR_CREATOR } from '../../sim-core/base/machine-file.ts';
+import { ACTOR_CREATOR } from '../../sim-core/conventions/machine-file.ts';
 import { getEsbuild } from './host.ts';
 
 /** The name of all of a module's exports together. */

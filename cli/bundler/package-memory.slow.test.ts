@@ -4,7 +4,7 @@ import { gradeSource } from '../../grading/grade-source.ts';
 import { openStrict } from '../../package/playwright/testing/strict.ts';
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';
-import { toSeedSpec } from '../../sim-core/run/example.ts';
+import { toSeedSpec } from '../../sim-core/run/steps/example.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { chooseShare } from '../../sim-core/testing/depth.ts';
 import { readSource } from '../protocol/read-source.ts';

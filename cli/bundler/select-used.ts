@@ -2,7 +2,7 @@
 import { PRUNED } from '../../sim-core/authoring/source/usage/edits.ts';
 import type { InputFile } from '../../sim-core/authoring/source/usage/project.ts';
 import { hashText } from '../../sim-core/base/hash.ts';
-import { FAILED } from '../../sim-core/base/machine-file.ts';
+import { FAILED } from '../../sim-core/conventions/machine-file.ts';
 import type { Carried, CarriedFile, Imports } from '../../sim-core/spec/protocol-source.ts';
 import { listStarterLines } from '../../sim-core/teaching/students-copy.ts';
 import { isInPackage } from './host.ts';

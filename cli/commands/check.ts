@@ -1,5 +1,5 @@
 /** `lightcone check`: checks each claim's expectation, for lessons or for a user's protocols. */
-import { printable, quoted } from '../../sim-core/base/quoted.ts';
+import { printable, quoted } from '../../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { MAX_SEEDS } from '../../sim-core/jobs/schemas.ts';
 import type { CheckRow } from '../../sim-core/lesson/check-row.ts';

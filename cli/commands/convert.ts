@@ -1,8 +1,8 @@
 /** `lightcone convert files…`: prints files as a recording, a Mermaid diagram or Jepsen EDN. */
-import { count } from '../../sim-core/base/format.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { count } from '../../sim-core/base/text/format.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
-import { exportRecording, findExportFormat } from '../../sim-core/formats/exports/export.ts';
+import { exportRecording, findExportFormat } from '../../sim-core/formats/export.ts';
 import type { Choices } from '../../sim-core/formats/imports/source.ts';
 import { readArguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';

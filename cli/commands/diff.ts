@@ -1,15 +1,15 @@
 /** `lightcone diff <link> <link>`: compares two runs and describes their first difference. */
 import { assert } from '../../sim-core/base/assert.ts';
-import { isObject } from '../../sim-core/base/fields.ts';
+import { isObject } from '../../sim-core/base/text/fields.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
 import { ok, errIn, type Result } from '../../sim-core/base/result.ts';
-import { explainCorrection } from '../../sim-core/run/explain-correction.ts';
+import { explainCorrection } from '../../sim-core/run/corrections/explain-correction.ts';
 import { writeRunLink } from '../../sim-core/spec/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { describeDifference } from '../../sim-core/trace/describe-event.ts';
+import { describeDifference } from '../../sim-core/trace/words/describe-event.ts';
 import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';

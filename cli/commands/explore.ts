@@ -1,11 +1,11 @@
 /** `lightcone explore <id>`: exhaustive model checking, depth-bounded search, or sampling. */
 import { MODELS } from '../../scenarios/models/all.ts';
 import { finish } from '../../sim-core/base/computation.ts';
-import { count, formatNumber } from '../../sim-core/base/format.ts';
+import { count, formatNumber } from '../../sim-core/base/text/format.ts';
 import { openJob, runTasks, type OpenJob } from '../../sim-core/jobs/execute.ts';
 import type { Shard } from '../../sim-core/jobs/job.ts';
 import { MEGABYTE, type SearchReport } from '../../sim-core/reports/search.ts';
-import { whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
+import { whyNotModelChecked } from '../../sim-core/run/display/claim-coverage.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import {
   commandResult,

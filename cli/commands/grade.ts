@@ -12,7 +12,7 @@ import { describeLevel, describePartial } from '../../grading/class/summary.ts';
 import { classifyFile } from '../../grading/downloads/readers/file-kinds.ts';
 import type { DownloadItem } from '../../grading/downloads/readers/input.ts';
 import { describeUnreadable } from '../../grading/downloads/warnings.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { getDetails } from '../../sim-core/base/result.ts';
 import { packCode } from '../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { checkStarter } from '../../grading/check-starter.ts';
 import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
-import { listRules } from '../../sim-core/base/assignment.ts';
-import { printable, quoted } from '../../sim-core/base/quoted.ts';
+import { listRules } from '../../sim-core/conventions/assignment.ts';
+import { printable, quoted } from '../../sim-core/base/text/quoted.ts';
 import { err, errIn, ok, type Result } from '../../sim-core/base/result.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
 import { readArguments } from '../arguments.ts';

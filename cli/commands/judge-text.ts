@@ -1,10 +1,10 @@
 /** The text that `judge` prints. Names and values are untrusted, so they are made printable. */
-import { countLarge } from '../../sim-core/base/format.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { countLarge } from '../../sim-core/base/text/format.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { TOOLS } from '../../sim-core/formats/imports/checkable.ts';
 import type { ReportedOrder } from '../../sim-core/formats/imports/history/proof.ts';
 import type { Failure } from '../../sim-core/formats/imports/history/verdict.ts';
-import type { InputVerdict } from '../../sim-core/formats/imports/judge-files.ts';
+import type { InputVerdict } from '../../sim-core/formats/open/judge-files.ts';
 import { alignRows, indent, type Ink, type Terminal } from '../terminal.ts';
 
 /** The result for one file, exactly as `--json` prints it. */

@@ -3,8 +3,8 @@
  * parsed first, so one invalid file means that no history is checked.
  */
 import { ok, err, errIn, type Result } from '../../sim-core/base/result.ts';
-import { decodeFileText } from '../../sim-core/base/file-text.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { decodeFileText } from '../../sim-core/base/text/file-text.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { DEFAULT_BUDGET } from '../../sim-core/checkers/search/problem.ts';
 import {
   HISTORY_TOO_LARGE,
@@ -16,7 +16,7 @@ import {
   readForJudging,
   readOwnHistory,
   type JudgeInput,
-} from '../../sim-core/formats/imports/judge-files.ts';
+} from '../../sim-core/formats/open/judge-files.ts';
 import type {
   ImportOptions,
   InputFile,

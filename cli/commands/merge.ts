@@ -1,6 +1,6 @@
 /** `lightcone merge files…`: combines the shards of one command into a single result. */
 import { unreachable } from '../../sim-core/base/assert.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';

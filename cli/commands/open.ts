@@ -6,7 +6,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import { basename } from 'node:path';
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import { toInputFile } from '../../sim-core/formats/imports/given.ts';
-import { stampReading, writeSketchLink } from '../../sim-core/sketches/link.ts';
+import { stampReading, writeSketchLink } from '../../sim-core/sketches/notation/link.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { readArguments, readCount } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';

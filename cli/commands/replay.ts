@@ -1,7 +1,10 @@
 /** `lightcone replay <link>`: replays a link or a run file and compares its fingerprint. */
-import { printable } from '../../sim-core/base/quoted.ts';
-import { checkOldRules } from '../../sim-core/run/check-old-rules.ts';
-import { explainCorrection, type CorrectionReport } from '../../sim-core/run/explain-correction.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
+import { checkOldRules } from '../../sim-core/run/corrections/check-old-rules.ts';
+import {
+  explainCorrection,
+  type CorrectionReport,
+} from '../../sim-core/run/corrections/explain-correction.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { getExceededBound } from '../../sim-core/run/run.ts';

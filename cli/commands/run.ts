@@ -1,8 +1,8 @@
 /** `lightcone run <id>`: runs a lesson or a user's protocol once. */
 import { err, type Result } from '../../sim-core/base/result.ts';
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../sim-core/checkers/claims/claim.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
-import { checkOldRules } from '../../sim-core/run/check-old-rules.ts';
+import { checkOldRules } from '../../sim-core/run/corrections/check-old-rules.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';

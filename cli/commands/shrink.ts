@@ -1,14 +1,14 @@
 /** `lightcone shrink`: finds a minimal counterexample from a failing run or a protocol's file. */
 import { relative, sep } from 'node:path';
 import { assert } from '../../sim-core/base/assert.ts';
-import { count, formatNumber } from '../../sim-core/base/format.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { count, formatNumber } from '../../sim-core/base/text/format.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';
 import { generateTest } from '../../sim-core/jobs/generate-test.ts';
 import type { JobOptions } from '../../sim-core/jobs/schemas.ts';
-import { isModelId } from '../../sim-core/lesson/model-id.ts';
+import { isModelId } from '../../sim-core/spec/model-id.ts';
 import {
   DEFAULT_SEEDS,
   DEFAULT_STATES,
@@ -18,9 +18,9 @@ import {
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { getDisplayName } from '../../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
-import { findTiming, replayExample } from '../../sim-core/run/example.ts';
-import { isPerturbed } from '../../sim-core/run/steps.ts';
+import { flagVerdict } from '../../sim-core/lesson/words/verdict-flags.ts';
+import { findTiming, replayExample } from '../../sim-core/run/steps/example.ts';
+import { isPerturbed } from '../../sim-core/spec/steps.ts';
 import { writeRunLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { parseSpec, type PartialSpec } from '../../sim-core/spec/schema.ts';

@@ -1,7 +1,7 @@
 /** `lightcone site`: writes the page as a static site, optionally with a course. */
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, sep } from 'node:path';
-import { printable, quoted } from '../../sim-core/base/quoted.ts';
+import { printable, quoted } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { readArguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';

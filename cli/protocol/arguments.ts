@@ -4,7 +4,7 @@
  */
 import { isAbsolute } from 'node:path';
 import { addToday } from '../../quickjs/load-today.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { findClaimId, findVariantId } from '../../sim-core/lesson/protocol-names.ts';
 import {

@@ -1,5 +1,5 @@
 /** Commands that the output suggests. They can be pasted into a shell. */
-import { quoteArgument } from '../../sim-core/base/shell.ts';
+import { quoteArgument } from '../../sim-core/base/text/shell.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import type { ProtocolOrigin } from './load.ts';
 

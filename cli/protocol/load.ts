@@ -3,7 +3,7 @@
  * in a link or a shard is untrusted, and runs in QuickJS unless `--trust` is given.
  */
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';

@@ -1,5 +1,5 @@
 /** `--effort`, which scales the budget of the guided search. */
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { DEFAULT_EFFORT, MAX_EFFORT } from '../../sim-core/reports/guided.ts';
 import { parseNumber, type Arguments } from '../arguments.ts';

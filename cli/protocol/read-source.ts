@@ -1,5 +1,5 @@
 /** Reading of a protocol's file with its imports. Only a command that has a file loads this. */
-import { printable } from '../../sim-core/base/quoted.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { findPackingError, packCode } from '../../sim-core/spec/protocol-code.ts';
 import { MAX_BUNDLE_BYTES } from '../../sim-core/spec/protocol-source.ts';

@@ -10,11 +10,15 @@ import { gradeSource } from '../../grading/grade-source.ts';
 import { check, loadProtocol } from '../../package/index.ts';
 import { listCodeBlocks, parseMarkdown } from '../../scripts/manual/markdown.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import { runForDisplay } from '../../sim-core/run/display-run.ts';
+import { runForDisplay } from '../../sim-core/run/display/display-run.ts';
 import { LivePlayer } from '../../sim-core/run/live/player.ts';
 import { toStudentsCopy } from '../../sim-core/teaching/students-copy.ts';
-import { getVerdict, listEvents, loadSource } from '../../sim-core/testing/user-protocol.ts';
-import { replayLink, toLink, unwrap } from '../../sim-core/testing/user-protocol.ts';
+import {
+  getVerdict,
+  listEvents,
+  loadSource,
+} from '../../sim-core/testing/authoring/user-protocol.ts';
+import { replayLink, toLink, unwrap } from '../../sim-core/testing/authoring/user-protocol.ts';
 import { compileExamples } from '../testing/api-usage.ts';
 
 const folder = fileURLToPath(new URL('../../docs/reference', import.meta.url));

@@ -4,7 +4,7 @@
  */
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { hashFile, listFiles, splitWorker, WORKER_FILE, type SiteFiles } from './seal-build.ts';
 

@@ -4,8 +4,8 @@ import { CARDS } from '../../scenarios/cards.ts';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import { LIVE_CARDS } from '../../scenarios/live-cards.ts';
 import { MODEL_CARDS } from '../../scenarios/models/model-cards.ts';
-import { suggest } from '../../sim-core/base/nearest.ts';
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { suggest } from '../../sim-core/base/text/nearest.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import { CODE_VERSION } from '../../sim-core/spec/protocol-link.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 

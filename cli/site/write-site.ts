@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmdirSync 
 import { rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { printable } from '../../sim-core/base/quoted.ts';
+import { printable } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { catchInterrupts } from '../interrupts.ts';
 import { findEarlierSite, formatList, LIST, UNFINISHED, type ListEntry } from './earlier-site.ts';

@@ -2,7 +2,7 @@
 import { parentPort } from 'node:worker_threads';
 import { assert } from '../../sim-core/base/assert.ts';
 import { finish } from '../../sim-core/base/computation.ts';
-import { realm } from '../../sim-core/base/realm.ts';
+import { realm } from '../../sim-core/conventions/realm.ts';
 import { reopenJob, type OpenJob } from '../../sim-core/jobs/execute.ts';
 import { runTask, type TaskResult } from '../../sim-core/jobs/job.ts';
 import type { JobRequest } from '../../sim-core/jobs/schemas.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LEVELS } from '../../sim-core/checkers/transactions/levels.ts';
 import { toInputFile } from '../../sim-core/formats/imports/given.ts';
-import { openFiles } from '../../sim-core/formats/imports/open.ts';
+import { openFiles } from '../../sim-core/formats/open/open.ts';
 
 test.each([
   ['serializable', 'strict-serializable', ''],

@@ -1,5 +1,5 @@
 /** Flags of a student's row: what the lecturer should check. A flag never changes a mark. */
-import { formatList } from '../../sim-core/base/format.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
 import { canonical } from '../../sim-core/base/json.ts';
 import { ANSWER_FLAGS, type AnswerFlag } from '../../sim-core/teaching/answer.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';

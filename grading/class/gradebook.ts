@@ -1,5 +1,5 @@
 /** Gradebook output: the class as CSV, with one row per student. */
-import { spreadsheetCell } from '../../sim-core/base/spreadsheet.ts';
+import { spreadsheetCell } from '../../sim-core/base/text/spreadsheet.ts';
 import type { GradedClass, GradedStudent, Mark } from './graded-class.ts';
 import { isForPerson } from './free-text.ts';
 import { computePoints, computeScore, countUnmarked, describeFailure } from './summary.ts';

@@ -1,5 +1,5 @@
 /** Marking of a class's sketches, with a flag for each text that is changed or was misread. */
-import { count } from '../../sim-core/base/format.ts';
+import { count } from '../../sim-core/base/text/format.ts';
 import { FORMERLY_MISREAD } from '../../sim-core/sketches/former-reading.ts';
 import { computeCredit, createSketchMarker } from '../../sim-core/teaching/mark-sketches.ts';
 import type { Difference, SketchMarks } from '../../sim-core/teaching/mark-sketches.ts';

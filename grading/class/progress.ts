@@ -1,5 +1,5 @@
 /** The progress line of one stage of the class job, with an estimate of the time that is left. */
-import { count } from '../../sim-core/base/format.ts';
+import { count } from '../../sim-core/base/text/format.ts';
 import type { ClassProgress } from './request.ts';
 
 /** A shorter time says too little about the rest. */

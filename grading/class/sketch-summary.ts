@@ -1,5 +1,5 @@
 /** The wording of marked sketches, and the cells that a class got wrong. */
-import { writeSketchLink } from '../../sim-core/sketches/link.ts';
+import { writeSketchLink } from '../../sim-core/sketches/notation/link.ts';
 import type { SketchMark, WrongCell } from '../../sim-core/teaching/mark-sketches.ts';
 import type { GradedClass } from './graded-class.ts';
 

@@ -1,5 +1,5 @@
 /** The scores and the wording of a graded class, for the terminal, the page and the CSV. */
-import { count, formatList } from '../../sim-core/base/format.ts';
+import { count, formatList } from '../../sim-core/base/text/format.ts';
 import { describeChecked, type Failure } from '../../sim-core/teaching/code-grade.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { formatCredit } from '../../sim-core/teaching/sketch-step.ts';

@@ -1,5 +1,5 @@
 /** The result of testing a grader, as plain data, and its wording. */
-import { count } from '../../sim-core/base/format.ts';
+import { count } from '../../sim-core/base/text/format.ts';
 import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
 
 /** The code that takes the place of a removed statement. */

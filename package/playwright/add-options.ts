@@ -1,6 +1,6 @@
 /** The options of `open` that choose the run. They add to a link, and never override it. */
 import { isDeepStrictEqual } from 'node:util';
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import { findVariantId } from '../../sim-core/lesson/protocol-names.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';

@@ -1,6 +1,6 @@
 /** Checks of a test's arguments. Playwright runs a test without checking its types. */
-import { formatList } from '../../sim-core/base/format.ts';
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import { InputError } from '../input-error.ts';
 import { isPlainObject } from './read-data.ts';

@@ -3,7 +3,7 @@ import {
   readSourceMessages,
   type SourceMessages,
 } from '../../sim-core/authoring/source/message-sites.ts';
-import { isInputType } from '../../sim-core/kernel/stepper.ts';
+import { isInputType } from '../../sim-core/kernel/parts/stepper.ts';
 import { buildGuide } from '../../sim-core/lesson/build-guide.ts';
 import { isLiveId } from '../../sim-core/lesson/live.ts';
 import type { Cluster } from '../../sim-core/lesson/scenario.ts';

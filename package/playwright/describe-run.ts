@@ -1,6 +1,6 @@
 /** `scenario.describe()`: the names that a test of this run can use. */
-import { formatList } from '../../sim-core/base/format.ts';
-import { formatUsage } from '../../sim-core/lesson/commands.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
+import { formatUsage } from '../../sim-core/run/commands.ts';
 import type { Variant } from '../../sim-core/lesson/lesson.ts';
 import { isLiveId } from '../../sim-core/lesson/live.ts';
 import { chooseMatcher } from '../../sim-core/run/live/decided.ts';

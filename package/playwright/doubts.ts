@@ -1,5 +1,5 @@
 /** Reasons why a claim may hold only by accident. Each is found by running a copy of the run on. */
-import { formatList } from '../../sim-core/base/format.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
 import { describeLaterFailure, isTimedProtocol } from '../../sim-core/run/live/accidents.ts';
 import { isDecided } from '../../sim-core/run/live/decided.ts';
 import { MAX_END } from '../../sim-core/spec/spec.ts';

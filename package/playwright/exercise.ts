@@ -3,7 +3,7 @@
  * a user's claim about states has none: it is true in a run that does nothing.
  */
 import { formatTime } from '../../sim-core/base/time.ts';
-import { isExercised } from '../../sim-core/checkers/claim.ts';
+import { isExercised } from '../../sim-core/checkers/claims/claim.ts';
 import { findIdleClaims } from '../../sim-core/run/live/idle-claims.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
 import type { TestRun } from './test-run.ts';

@@ -3,7 +3,7 @@
  * fails with `.not` too. They are synchronous, so they need no `await`. A verdict that may hold by
  * accident gives a warning, which is an error unless the test has `strict: false`.
  */
-import { NO_ERRORS } from '../../sim-core/base/no-errors.ts';
+import { NO_ERRORS } from '../../sim-core/conventions/no-errors.ts';
 import { isDecided, isFailure } from '../../sim-core/run/live/decided.ts';
 import { checkFields, checkFlag } from './arguments.ts';
 import { findEarlyCheck, findEndlessWait, findLaterFailure } from './doubts.ts';

@@ -3,9 +3,9 @@
  * test. A name is right if the run has sent it, the system declares it, or a sample run sends it.
  */
 import type { MessageSite } from '../../sim-core/authoring/source/message-sites.ts';
-import { formatList } from '../../sim-core/base/format.ts';
-import { nearest, suggest } from '../../sim-core/base/nearest.ts';
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
+import { nearest, suggest } from '../../sim-core/base/text/nearest.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { isPlainObject, readBody } from './read-data.ts';
 import { listSampleSends } from './sample-sends.ts';

@@ -1,7 +1,7 @@
 /** The messages of a test's run: listing them, waiting for one, and acting on one. */
 import { isDeepStrictEqual } from 'node:util';
-import { formatList } from '../../sim-core/base/format.ts';
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { InputError } from '../input-error.ts';

@@ -1,6 +1,6 @@
 /** Lookup of the names that a test writes. An error lists the choices. */
-import { suggest } from '../../sim-core/base/nearest.ts';
-import { quoted } from '../../sim-core/base/quoted.ts';
+import { suggest } from '../../sim-core/base/text/nearest.ts';
+import { quoted } from '../../sim-core/base/text/quoted.ts';
 import { formatListOrNone } from '../../sim-core/lesson/resolve.ts';
 import { findNode } from '../../sim-core/run/live/actions.ts';
 import type { LiveNode, LiveStatus } from '../../sim-core/run/live/view.ts';

@@ -1,7 +1,7 @@
 /** Loading of what a test opens. The library's rules of trust apply. */
-import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
+import { describeNotApplied } from '../../sim-core/lesson/words/describe-fault.ts';
 import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
-import { extendRun } from '../../sim-core/run/extend-run.ts';
+import { extendRun } from '../../sim-core/run/display/extend-run.ts';
 import { findScenario, prepareRun, type PreparedRun } from '../../sim-core/run/prepare.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
 import type { LinkView, ParsedLink } from '../../sim-core/spec/link.ts';

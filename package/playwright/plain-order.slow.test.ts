@@ -1,9 +1,13 @@
 /** Whatever shows a state or a body has plain TypeScript's order, and no exact value. */
 import { expect, test } from 'vitest';
 import { writeRecording } from '../../sim-core/formats/exchange/recording/write.ts';
-import { formatData } from '../../sim-core/base/packed.ts';
-import { getRunTrace, getVerdict, loadSource } from '../../sim-core/testing/user-protocol.ts';
-import { transcript } from '../../sim-core/trace/transcript.ts';
+import { formatData } from '../../sim-core/conventions/packed.ts';
+import {
+  getRunTrace,
+  getVerdict,
+  loadSource,
+} from '../../sim-core/testing/authoring/user-protocol.ts';
+import { transcript } from '../../sim-core/trace/words/transcript.ts';
 import { traceRun } from '../runs.ts';
 import { inspectScenario } from './scenario.ts';
 import { openStrict } from './testing/strict.ts';

@@ -1,11 +1,18 @@
 /**
- * Packed values (`base/packed.ts`) as a test reads them. A protocol's classes exist only in its own
+ * Packed values (`conventions/packed.ts`) as a test reads them. A protocol's classes exist only in its own
  * runtime, so an instance becomes a plain object, set, map or array.
  */
 import { ESCAPED_FIELDS } from '../../sim-core/authoring/program/payload.ts';
-import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
+import { getFields, isObject, type Fields } from '../../sim-core/base/text/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
-import { formatKey, isOwnKey, ITEMS, LITERAL, MAP, SET } from '../../sim-core/base/packed.ts';
+import {
+  formatKey,
+  isOwnKey,
+  ITEMS,
+  LITERAL,
+  MAP,
+  SET,
+} from '../../sim-core/conventions/packed.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Data } from './scenario-types.ts';
 

@@ -1,5 +1,5 @@
 /** The aliases `leader` and `follower`, for any run whose state machines have such states. */
-import { getFields } from '../../sim-core/base/fields.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
 import type { Cluster, Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { NodeMoment } from '../../sim-core/trace/moment.ts';
 

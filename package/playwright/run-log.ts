@@ -2,7 +2,7 @@
  * The operations and sends of a whole run. The live screen's window forgets old events, so the
  * fixture reads the whole trace instead. It reads each event once, which keeps polling cheap.
  */
-import { getFields } from '../../sim-core/base/fields.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Operation } from './scenario-types.ts';

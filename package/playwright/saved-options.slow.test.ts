@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../../scenarios/live-scenarios.ts';
-import { extendRun } from '../../sim-core/run/extend-run.ts';
+import { extendRun } from '../../sim-core/run/display/extend-run.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { chooseLessons, chooseShare, isDue } from '../../sim-core/testing/depth.ts';
 import { unwrap } from '../input-error.ts';

@@ -4,12 +4,12 @@
  */
 import type { SourceMessages } from '../../sim-core/authoring/source/message-sites.ts';
 import { assert } from '../../sim-core/base/assert.ts';
-import { borrowRealm } from '../../sim-core/base/realm.ts';
+import { borrowRealm } from '../../sim-core/conventions/realm.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
-import type { ClaimKind, Verdict } from '../../sim-core/checkers/claim.ts';
-import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
+import type { ClaimKind, Verdict } from '../../sim-core/checkers/claims/claim.ts';
+import { describeNotApplied } from '../../sim-core/lesson/words/describe-fault.ts';
 import { findClaimId } from '../../sim-core/lesson/protocol-names.ts';
-import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
+import { flagVerdict } from '../../sim-core/lesson/words/verdict-flags.ts';
 import { readNetwork, type LiveAction } from '../../sim-core/run/live/actions.ts';
 import { holdsOnlySoFar } from '../../sim-core/run/live/decided.ts';
 import { planEnd } from '../../sim-core/run/live/plan-end.ts';

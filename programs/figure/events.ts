@@ -1,7 +1,7 @@
 /** A journal's entries as the events of a draft, at the same indices. */
-import { getFields, getOwn, isObject, type Fields } from '../../sim-core/base/fields.ts';
+import { getFields, getOwn, isObject, type Fields } from '../../sim-core/base/text/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
-import { shorten } from '../../sim-core/base/packed.ts';
+import { shorten } from '../../sim-core/conventions/packed.ts';
 import type { DraftEvent } from '../../sim-core/formats/imports/draft.ts';
 import { format, labelOperation } from '../../sim-core/formats/imports/history/labels.ts';
 import { nameRequest } from '../../sim-core/formats/imports/maelstrom/journal.ts';

@@ -1,5 +1,5 @@
 /** Trimming of a figure. Messages and operations stay whole. */
-import { countLarge, formatNumber } from '../../sim-core/base/format.ts';
+import { countLarge, formatNumber } from '../../sim-core/base/text/format.ts';
 import type { Draft, DraftEvent } from '../../sim-core/formats/imports/draft.ts';
 import { renumberEvent, renumberVerdict } from '../../sim-core/formats/imports/renumber.ts';
 import { isClient } from '../run/run-state.ts';

@@ -1,5 +1,5 @@
 /** Additions to a verdict's witness: the errors, messages and operations that explain it. */
-import { count, formatList } from '../../sim-core/base/format.ts';
+import { count, formatList } from '../../sim-core/base/text/format.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { formatJson } from '../../sim-core/checkers/workloads/results.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';

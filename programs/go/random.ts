@@ -1,6 +1,6 @@
 /** Seeded random numbers for one Go process. */
-import { keyedRng } from '../../sim-core/base/rng.ts';
-import { Sfc32 } from '../../sim-core/base/sfc32.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
+import { Sfc32 } from '../../sim-core/base/random/sfc32.ts';
 
 export class RandomStream extends Sfc32 {
   constructor(seed: number, purpose: string) {

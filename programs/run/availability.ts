@@ -2,8 +2,8 @@
  * Failed requests: their counts, and the share that must succeed. A failure counts against a
  * program only if the user set the deadline, or if waiting could not have turned it into a success.
  */
-import { countLarge, formatNumber } from '../../sim-core/base/format.ts';
-import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
+import { countLarge, formatNumber } from '../../sim-core/base/text/format.ts';
+import { groupBy } from '../../sim-core/checkers/linearizability/linearizability-parts.ts';
 import type { PlannedFault } from '../options.ts';
 import { NO_REPLY, type ClientOperation } from './client.ts';
 import { toMicros } from './plan.ts';

@@ -1,6 +1,6 @@
 /** A client, which calls one node and waits for each reply, and the history of all clients. */
 import type { Json } from '../../sim-core/base/json.ts';
-import type { Effect } from '../../sim-core/kernel/effects.ts';
+import type { Effect } from '../../sim-core/kernel/parts/effects.ts';
 import type { OperationOutcome } from '../../sim-core/trace/event.ts';
 import type { PlannedRequest } from '../options.ts';
 import { SERVICES } from '../services/all.ts';

@@ -5,18 +5,18 @@
  */
 import { createMachine } from 'xstate';
 import { assert } from '../../sim-core/base/assert.ts';
-import type { Choices } from '../../sim-core/base/choices.ts';
+import type { Choices } from '../../sim-core/base/random/choices.ts';
 import { at, type Micros } from '../../sim-core/base/time.ts';
-import { wallClock } from '../../sim-core/kernel/clock.ts';
-import type { Effect, Payload } from '../../sim-core/kernel/effects.ts';
-import { receive } from '../../sim-core/kernel/inbox.ts';
-import { injectFault } from '../../sim-core/kernel/inject-fault.ts';
-import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
-import { finishAction } from '../../sim-core/kernel/perform.ts';
-import type { Recorder } from '../../sim-core/kernel/recorder.ts';
+import { wallClock } from '../../sim-core/kernel/world/clock.ts';
+import type { Effect, Payload } from '../../sim-core/kernel/parts/effects.ts';
+import { receive } from '../../sim-core/kernel/world/inbox.ts';
+import { injectFault } from '../../sim-core/kernel/world/inject-fault.ts';
+import { defineNode, definePart } from '../../sim-core/kernel/parts/part.ts';
+import { finishAction } from '../../sim-core/kernel/world/perform.ts';
+import type { Recorder } from '../../sim-core/kernel/events/recorder.ts';
 import { loop, newWorld } from '../../sim-core/kernel/run-world.ts';
-import type { Input, Stepper } from '../../sim-core/kernel/stepper.ts';
-import type { NodeState, World } from '../../sim-core/kernel/world.ts';
+import type { Input, Stepper } from '../../sim-core/kernel/parts/stepper.ts';
+import type { NodeState, World } from '../../sim-core/kernel/world/world.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
 import type { Rule } from '../../sim-core/network/rules.ts';
 

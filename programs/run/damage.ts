@@ -3,7 +3,7 @@
  * the run shows that waiting cannot repair them. A node whose timer still runs may always be about
  * to, so most other runs have no verdict yet.
  */
-import { formatNumber } from '../../sim-core/base/format.ts';
+import { formatNumber } from '../../sim-core/base/text/format.ts';
 import { formatJson } from '../../sim-core/checkers/workloads/results.ts';
 import type { WorkloadCheck } from '../workloads/workload.ts';
 import { SECOND } from './plan.ts';

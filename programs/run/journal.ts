@@ -1,9 +1,9 @@
 /** The journal of a run: the events that its figure needs. A step's input stands for the step. */
-import { getFields, isObject } from '../../sim-core/base/fields.ts';
+import { getFields, isObject } from '../../sim-core/base/text/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
-import { shorten } from '../../sim-core/base/packed.ts';
-import type { TraceEvent } from '../../sim-core/kernel/event.ts';
-import type { Recorder } from '../../sim-core/kernel/recorder.ts';
+import { shorten } from '../../sim-core/conventions/packed.ts';
+import type { TraceEvent } from '../../sim-core/kernel/events/event.ts';
+import type { Recorder } from '../../sim-core/kernel/events/recorder.ts';
 import { isClient } from './run-state.ts';
 import { READ, TIMER } from './server.ts';
 import { readStepLog } from './step-log.ts';

@@ -1,6 +1,6 @@
 /** The verdict on a finished run, and its statistics. */
-import { getFields } from '../../sim-core/base/fields.ts';
-import { countLarge } from '../../sim-core/base/format.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
+import { countLarge } from '../../sim-core/base/text/format.ts';
 import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
 import type { Latencies, NodeOutput, Plan } from '../options.ts';

@@ -11,7 +11,7 @@
  */
 import { getItem } from '../../sim-core/base/checked.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Payload } from '../../sim-core/kernel/effects.ts';
+import type { Payload } from '../../sim-core/kernel/parts/effects.ts';
 import type { Operation } from '../workloads/workload.ts';
 
 type Stamped = Readonly<Record<string, unknown>>;

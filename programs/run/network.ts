@@ -1,5 +1,5 @@
 /** The kernel's rules and faults for a plan. No fault cuts off a client or a service. */
-import { ratio } from '../../sim-core/base/integers.ts';
+import { ratio } from '../../sim-core/base/random/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import { crash, heal, partition, pause, restart, resume } from '../../sim-core/network/faults.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';

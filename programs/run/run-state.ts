@@ -1,9 +1,9 @@
 /** The shared state of a run: its messages' count and hash, its warnings, and its first error. */
 import { createHash } from 'node:crypto';
-import { formatNumber } from '../../sim-core/base/format.ts';
+import { formatNumber } from '../../sim-core/base/text/format.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Warning } from '../../sim-core/checkers/workloads/workload.ts';
-import type { Effect } from '../../sim-core/kernel/effects.ts';
+import type { Effect } from '../../sim-core/kernel/parts/effects.ts';
 import { toAddress } from './cluster.ts';
 import type { Lives } from './lives.ts';
 import { SECOND } from './plan.ts';

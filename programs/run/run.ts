@@ -6,8 +6,8 @@
  * `schedule` says how long to wait for what. `virtual-time.ts` and `real-time.ts` pass the time.
  */
 import { assert } from '../../sim-core/base/assert.ts';
-import { formatNumber } from '../../sim-core/base/format.ts';
-import { uniformBelow } from '../../sim-core/base/integers.ts';
+import { formatNumber } from '../../sim-core/base/text/format.ts';
+import { uniformBelow } from '../../sim-core/base/random/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
 import { createDraw, createTimedChoices, type Draw } from '../draw.ts';

@@ -3,8 +3,8 @@
  * and the workload's set-up, which bypass the network. One kernel timer stands for all its timers.
  */
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Effect } from '../../sim-core/kernel/effects.ts';
-import type { Input } from '../../sim-core/kernel/stepper.ts';
+import type { Effect } from '../../sim-core/kernel/parts/effects.ts';
+import type { Input } from '../../sim-core/kernel/parts/stepper.ts';
 import type { Draw } from '../draw.ts';
 import { ProcessOutput } from '../output.ts';
 import type { ProcessEnd, RealProcess, Runtime, VirtualProcess } from '../runtime.ts';

@@ -1,5 +1,5 @@
 /** A built-in service as a node of the cluster. */
-import type { Effect } from '../../sim-core/kernel/effects.ts';
+import type { Effect } from '../../sim-core/kernel/parts/effects.ts';
 import { SERVICES } from '../services/all.ts';
 import type { Service } from '../services/service.ts';
 import type { Actor } from './cluster.ts';

@@ -4,7 +4,7 @@
  * this looks for the shape that they share: brackets around the fields of a message, and few words.
  */
 import { stripVTControlCharacters } from 'node:util';
-import { shorten } from '../../sim-core/base/packed.ts';
+import { shorten } from '../../sim-core/conventions/packed.ts';
 
 export interface StepLog {
   /** The lines that do not repeat a message. */

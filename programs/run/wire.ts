@@ -2,9 +2,9 @@
  * Maelstrom's messages: one JSON object per line. `JSON.parse` would round an integer beyond 2^53,
  * such as a 64-bit id, so it is read as a tagged string and written back as a number.
  */
-import { isObject } from '../../sim-core/base/fields.ts';
+import { isObject } from '../../sim-core/base/text/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
-import { shorten } from '../../sim-core/base/packed.ts';
+import { shorten } from '../../sim-core/conventions/packed.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Body } from '../workloads/workload.ts';
 

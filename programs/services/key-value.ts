@@ -1,6 +1,6 @@
 /** The requests of the key-value services, and `lin-kv`, which applies them to one map. */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
-import { shorten } from '../../sim-core/base/packed.ts';
+import { shorten } from '../../sim-core/conventions/packed.ts';
 import { isEqualJson } from '../../sim-core/checkers/models/model.ts';
 import type { Body } from '../workloads/workload.ts';
 import type { Service } from './service.ts';

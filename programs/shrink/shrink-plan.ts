@@ -5,8 +5,8 @@
  * not depend on the machine.
  */
 import { proposeRemovals } from '../../sim-core/base/delta-debugging.ts';
-import { count } from '../../sim-core/base/format.ts';
-import { MAX_SEED } from '../../sim-core/base/rng.ts';
+import { count } from '../../sim-core/base/text/format.ts';
+import { MAX_SEED } from '../../sim-core/base/random/rng.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Plan } from '../options.ts';
 import { executePlan, type FinishedRun } from '../run/execute.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fields } from '../../sim-core/base/fields.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
 import { createDraw } from '../draw.ts';
 import { WORKLOADS } from './all.ts';
 import { createReadStore } from './set-reads.ts';

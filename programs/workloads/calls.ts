@@ -1,5 +1,5 @@
 /** The parts of calls that workloads share, and the validation of replies. */
-import type { Fields } from '../../sim-core/base/fields.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { seconds, type Micros } from '../../sim-core/base/time.ts';

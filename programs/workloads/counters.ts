@@ -1,5 +1,5 @@
 /** The `g-counter` and `pn-counter` workloads: at the end, every node has the sum of all adds. */
-import type { Fields } from '../../sim-core/base/fields.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
 import { pnCounter } from '../../sim-core/checkers/workloads/counters.ts';
 import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
 import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';

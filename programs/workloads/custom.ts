@@ -1,10 +1,10 @@
 /** Custom workloads: the validation of a user's object, and of whatever its functions return. */
 import { isDeepStrictEqual } from 'node:util';
-import { describeUnknownField, getFields, isObject } from '../../sim-core/base/fields.ts';
-import type { Fields } from '../../sim-core/base/fields.ts';
+import { describeUnknownField, getFields, isObject } from '../../sim-core/base/text/fields.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { formatList } from '../../sim-core/base/format.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
 import { isMarkedFinal } from '../../sim-core/checkers/workloads/results.ts';
 import { callOnce, DEFAULT_TIMEOUT, FINAL } from './calls.ts';
 import type { CustomOperation, CustomWorkload, MessageBody } from './custom-workload.ts';

@@ -2,7 +2,7 @@
  * The client of the `kafka` workload. It keeps the next offset of each key that is assigned to it.
  * A newly assigned key starts at its committed offset, and the client commits what it has polled.
  */
-import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
+import { getFields, isObject, type Fields } from '../../sim-core/base/text/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { ok } from '../../sim-core/base/result.ts';
 import { ms } from '../../sim-core/base/time.ts';

@@ -1,5 +1,5 @@
 /** The `kafka` workload: clients append to logs, poll them in order, and commit their offsets. */
-import { getFields, type Fields } from '../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../sim-core/base/text/fields.ts';
 import { kafka } from '../../sim-core/checkers/workloads/kafka/check.ts';
 import { getKind } from '../../sim-core/checkers/workloads/kafka/steps.ts';
 import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';

@@ -1,8 +1,8 @@
 /** The `lin-kv` workload: reads, writes and compare-and-set on linearizable registers. */
-import type { Fields } from '../../sim-core/base/fields.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import type { HistoryOperation } from '../../sim-core/checkers/history.ts';
-import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
+import type { HistoryOperation } from '../../sim-core/checkers/histories/history.ts';
+import { groupBy } from '../../sim-core/checkers/linearizability/linearizability-parts.ts';
 import { isList } from '../../sim-core/checkers/models/model.ts';
 import { casRegister } from '../../sim-core/checkers/models/register.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';

@@ -1,6 +1,6 @@
 /** The conversion of a checker's result to the verdicts of a test. */
-import { formatList } from '../../sim-core/base/format.ts';
-import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
+import { groupBy } from '../../sim-core/checkers/linearizability/linearizability-parts.ts';
 import { isUntested } from '../../sim-core/checkers/transactions/untested.ts';
 import { isMarkedFinal, isOk, isUndermined } from '../../sim-core/checkers/workloads/results.ts';
 import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';

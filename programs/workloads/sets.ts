@@ -1,5 +1,5 @@
 /** The `broadcast` and `g-set` workloads: at the end, every node has every added value. */
-import { countLarge, formatNumber } from '../../sim-core/base/format.ts';
+import { countLarge, formatNumber } from '../../sim-core/base/text/format.ts';
 import { formatJson, isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
 import { broadcast, growOnlySet } from '../../sim-core/checkers/workloads/sets.ts';
 import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';

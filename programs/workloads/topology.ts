@@ -1,6 +1,6 @@
 /** The neighbours that `broadcast` suggests to each node, in the same order as in Maelstrom. */
 import { getItem } from '../../sim-core/base/checked.ts';
-import type { Fields } from '../../sim-core/base/fields.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
 import type { WorkloadSettings } from './workload.ts';
 
 type Shape = WorkloadSettings['topology'];

@@ -4,8 +4,8 @@ import { findConsistency } from '../../sim-core/checkers/consistency.ts';
 import { listAllModels } from '../../sim-core/checkers/transactions/levels.ts';
 import { formatForm, toForm } from '../../sim-core/formats/exports/edn/forms.ts';
 import { toInputFile } from '../../sim-core/formats/imports/given.ts';
-import { judgeInput, readForJudging } from '../../sim-core/formats/imports/judge-files.ts';
-import { openFiles } from '../../sim-core/formats/imports/open.ts';
+import { judgeInput, readForJudging } from '../../sim-core/formats/open/judge-files.ts';
+import { openFiles } from '../../sim-core/formats/open/open.ts';
 import { createDatabase, separate } from './testing/clusters.ts';
 import { createWorkload, drawRequests, drive } from './testing/drive.ts';
 

@@ -1,6 +1,6 @@
 /** The `txn-list-append` and `txn-rw-register` workloads: transactions at an isolation level. */
-import type { Fields } from '../../sim-core/base/fields.ts';
-import { formatList } from '../../sim-core/base/format.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { isList } from '../../sim-core/checkers/models/model.ts';

@@ -1,5 +1,5 @@
 /** The workload of a test: what clients ask, how they read the replies, and what must hold. */
-import type { Fields } from '../../sim-core/base/fields.ts';
+import type { Fields } from '../../sim-core/base/text/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { Micros } from '../../sim-core/base/time.ts';

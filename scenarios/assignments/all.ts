@@ -2,7 +2,7 @@
 import type { Program } from '../../sim-core/authoring/program/program.ts';
 import { createProgram } from '../../sim-core/authoring/runtime/create-program.ts';
 import { assert } from '../../sim-core/base/assert.ts';
-import type { Assignment } from '../../sim-core/base/assignment.ts';
+import type { Assignment } from '../../sim-core/conventions/assignment.ts';
 import causalBroadcast from './protocols/causal-broadcast.ts';
 import crdts from './protocols/crdts.ts';
 import paxos from './protocols/paxos.ts';

@@ -3,7 +3,7 @@
  * caught by a seed or by enumerating interleavings.
  */
 import { describe, expect, it } from 'vitest';
-import { checkInterleavings } from '../../sim-core/explore/check-interleavings.ts';
+import { checkInterleavings } from '../../sim-core/explore/exhaustive/check-interleavings.ts';
 import { createSeedRunner } from '../../sim-core/run/run.ts';
 import { chooseShare } from '../../sim-core/testing/depth.ts';
 import { cacheResults } from '../testing/cached-builds.ts';

@@ -4,7 +4,7 @@ import { crash, restart } from '../../sim-core/network/faults.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
-import { listEvents, unwrap } from '../../sim-core/testing/user-protocol.ts';
+import { listEvents, unwrap } from '../../sim-core/testing/authoring/user-protocol.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 const ACCEPTORS_RESTART =

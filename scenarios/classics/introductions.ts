@@ -1,5 +1,5 @@
 /** How Paxos and two-phase commit work, with one proposal and one transaction. */
-import type { Pattern } from '../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../sim-core/kernel/events/pattern.ts';
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
 import { prose } from '../shared/vocabulary.ts';
 

@@ -1,6 +1,6 @@
 /** The built-in courses name lessons and variants that exist. */
 import { describe, expect, it } from 'vitest';
-import { listCells, formatAnswer } from '../../sim-core/sketches/answer-key.ts';
+import { listCells, formatAnswer } from '../../sim-core/sketches/notation/answer-key.ts';
 import { listNumberedSteps, writePack } from '../../sim-core/teaching/pack.ts';
 import { readPack } from '../../sim-core/teaching/read-pack.ts';
 import { completeSketchStep, poseSketch } from '../../sim-core/teaching/sketch-texts.ts';

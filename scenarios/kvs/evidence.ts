@@ -1,6 +1,6 @@
 /** Tests of the Flux KVS's assumptions on a run. */
-import { getFields } from '../../sim-core/base/fields.ts';
-import type { TraceEvent } from '../../sim-core/kernel/event.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
+import type { TraceEvent } from '../../sim-core/kernel/events/event.ts';
 import { citeEvent, mapHandlers, selectEvents } from '../../sim-core/lesson/evidence/events.ts';
 import type { EvidenceFinder, FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../sim-core/base/assert.ts';
 import { ms, seconds, type Micros } from '../../sim-core/base/time.ts';
-import type { Intervention } from '../../sim-core/kernel/interventions.ts';
+import type { Intervention } from '../../sim-core/kernel/schedule/interventions.ts';
 import { crash, restart, type Fault } from '../../sim-core/network/faults.ts';
 import { EACH_COMMIT_ANSWERED_ONCE } from './protocol/claims/words/claim-words.ts';
 import { OTHERS_ARE_CUT_OFF } from './protocol/claims/words/outage-claim-words.ts';

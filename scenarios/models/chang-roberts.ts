@@ -12,8 +12,8 @@
  * first step. Second, a message cannot be left pending, so a message that arrives before the first
  * step triggers that step.
  */
-import { defineMachine, fact, send, update } from '../../sim-core/kernel/machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
+import { defineMachine, fact, send, update } from '../../sim-core/kernel/parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/parts/part.ts';
 import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
 import { becomes, invariant } from './define/invariant.ts';
 import {

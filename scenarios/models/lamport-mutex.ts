@@ -14,8 +14,8 @@ import {
   reply,
   update,
   when,
-} from '../../sim-core/kernel/machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
+} from '../../sim-core/kernel/parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/parts/part.ts';
 import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
 import { becomes, invariant } from './define/invariant.ts';
 import {

@@ -3,9 +3,9 @@
  * planted bug.
  */
 import { describe, expect, it } from 'vitest';
-import { searchAll } from '../../sim-core/explore/states/search.ts';
+import { searchAll } from '../../sim-core/explore/exhaustive/search.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
-import { withSteps } from '../../sim-core/run/steps.ts';
+import { withSteps } from '../../sim-core/spec/steps.ts';
 import { MODELS } from './all.ts';
 import { listStateCounts, compareWithPublished } from './define/counts.ts';
 import type { Model } from './define/model.ts';

@@ -13,7 +13,7 @@ import {
   send,
   update,
   when,
-} from '../../sim-core/kernel/machine.ts';
+} from '../../sim-core/kernel/parts/machine.ts';
 import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
 import type { Model, NodeSet } from './define/model.ts';
 import { NOT_ENABLED } from './define/not-enabled.ts';

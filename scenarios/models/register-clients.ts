@@ -4,12 +4,17 @@
  * only if its receiver acts on it. The history of calls is part of the state.
  */
 import type { Json } from '../../sim-core/base/json.ts';
-import type { Claim } from '../../sim-core/checkers/claim.ts';
-import { linearizable } from '../../sim-core/checkers/linearizable.ts';
+import type { Claim } from '../../sim-core/checkers/claims/claim.ts';
+import { linearizable } from '../../sim-core/checkers/linearizability/linearizable.ts';
 import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register } from '../../sim-core/checkers/models/register.ts';
-import { begin, defineMachine, end, send } from '../../sim-core/kernel/machine.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../sim-core/kernel/part.ts';
+import { begin, defineMachine, end, send } from '../../sim-core/kernel/parts/machine.ts';
+import {
+  defineNode,
+  definePart,
+  type NodeSpec,
+  type Part,
+} from '../../sim-core/kernel/parts/part.ts';
 import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import { numberedNames, MODEL_DEFAULTS } from './define/model.ts';

@@ -3,10 +3,10 @@
  * A timed run and the model checker use the same nodes. A model's size is the parameter `size`.
  */
 import { ms } from '../../sim-core/base/time.ts';
-import { toClaimInfo, type Claim, type ClaimInfo } from '../../sim-core/checkers/claim.ts';
+import { toClaimInfo, type Claim, type ClaimInfo } from '../../sim-core/checkers/claims/claim.ts';
 import type { Family } from '../../sim-core/lesson/family.ts';
 import type { Lesson, Parameter, Variant } from '../../sim-core/lesson/lesson.ts';
-import { MODELS_ID } from '../../sim-core/lesson/model-id.ts';
+import { MODELS_ID } from '../../sim-core/spec/model-id.ts';
 import type { MinimalModel, Parameters, Scenario } from '../../sim-core/lesson/scenario.ts';
 import { FAMILY as locks } from '../locks/family.ts';
 import { FAMILY as raft } from '../raft/family.ts';

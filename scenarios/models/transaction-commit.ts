@@ -8,8 +8,14 @@
  *        +---------------------+--> aborted      Decide, if notCommitted
  */
 import { ms } from '../../sim-core/base/time.ts';
-import { defineMachine, fact, setTimer, update, when } from '../../sim-core/kernel/machine.ts';
-import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
+import {
+  defineMachine,
+  fact,
+  setTimer,
+  update,
+  when,
+} from '../../sim-core/kernel/parts/machine.ts';
+import { defineNode, definePart } from '../../sim-core/kernel/parts/part.ts';
 import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
 import { becomes, invariant } from './define/invariant.ts';
 import {

@@ -15,8 +15,8 @@ import {
   send,
   update,
   when,
-} from '../../sim-core/kernel/machine.ts';
-import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
+} from '../../sim-core/kernel/parts/machine.ts';
+import { defineNode, definePart } from '../../sim-core/kernel/parts/part.ts';
 import { PORTED_FAULT_MODEL } from './define/fault-model.ts';
 import { becomes } from './define/invariant.ts';
 import {

@@ -1,7 +1,7 @@
 /** Fault model of MARO's proxy, which has no acknowledgements, retries or default timeouts. */
-import { getFields } from '../../sim-core/base/fields.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../sim-core/kernel/event.ts';
+import type { TraceEvent } from '../../sim-core/kernel/events/event.ts';
 import {
   citeEvent,
   findEvent,

@@ -1,8 +1,8 @@
 /** Evidence that a run has broken one of FlowKit's assumptions. */
-import { getFields } from '../../sim-core/base/fields.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
 import { parseAddress } from '../../sim-core/base/names.ts';
-import { readFact } from '../../sim-core/checkers/stated.ts';
-import type { TraceEvent } from '../../sim-core/kernel/event.ts';
+import { readFact } from '../../sim-core/checkers/claims/stated.ts';
+import type { TraceEvent } from '../../sim-core/kernel/events/event.ts';
 import { citeEvent, mapHandlers, selectEvents } from '../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 

@@ -1,6 +1,6 @@
 /** Edited runs: the claims stay true to their names, and the fixes survive tolerated faults. */
 import { expect, it } from 'vitest';
-import { ratio } from '../../sim-core/base/integers.ts';
+import { ratio } from '../../sim-core/base/random/integers.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import { crash, heal, isolate, restart, type Fault } from '../../sim-core/network/faults.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';

@@ -1,5 +1,5 @@
 /** Tests of Raft's assumptions on a run. */
-import { getFields } from '../../sim-core/base/fields.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import { citeEvent, findLateMessage, selectEvents } from '../../sim-core/lesson/evidence/events.ts';

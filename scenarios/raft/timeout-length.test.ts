@@ -3,7 +3,7 @@
  * timeouts keep a leader in place. The thesis requires both: “broadcastTime ≪ electionTimeout”.
  */
 import { expect, it } from 'vitest';
-import type { Range } from '../../sim-core/base/integers.ts';
+import type { Range } from '../../sim-core/base/random/integers.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import { raftServer, register } from './protocol/index.ts';
 import { runCluster } from '../../sim-core/run/run.ts';

@@ -1,9 +1,9 @@
 /** Tests of the repaired ring's assumptions on a run. */
-import { getFields } from '../../sim-core/base/fields.ts';
-import { formatList } from '../../sim-core/base/format.ts';
+import { getFields } from '../../sim-core/base/text/fields.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
 import { formatRoundedTime } from '../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../sim-core/kernel/event.ts';
+import type { TraceEvent } from '../../sim-core/kernel/events/event.ts';
 import { citeEvent, selectEvents } from '../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun, ObservedRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import { isUndisturbed } from '../../sim-core/lesson/evidence/quorum.ts';

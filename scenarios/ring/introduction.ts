@@ -1,5 +1,5 @@
 /** How the ring works: members run their jobs, and a fourth member joins in three phases. */
-import type { Pattern } from '../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../sim-core/kernel/events/pattern.ts';
 import type { Introduction } from '../../sim-core/lesson/introduction.ts';
 import { prose } from '../shared/vocabulary.ts';
 

@@ -1,6 +1,6 @@
 /** Fault model of request-reply over ZeroMQ, and of the Pirate patterns. */
 import { ms, seconds } from '../../sim-core/base/time.ts';
-import { readFact } from '../../sim-core/checkers/stated.ts';
+import { readFact } from '../../sim-core/checkers/claims/stated.ts';
 import {
   findAbortedCall,
   findEarlyEvent,

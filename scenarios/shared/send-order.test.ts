@@ -1,6 +1,6 @@
 /** A client that loses its server fails the pending calls in the order in which it sent them. */
 import { expect, it } from 'vitest';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
 import { withPermutedKeys } from '../../sim-core/testing/permuted.ts';
 import { connectionsMachine } from '../queries/protocol/postgres/client.machine.ts';
 import { clientMachine } from './redis/client.machine.ts';

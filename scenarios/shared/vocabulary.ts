@@ -1,7 +1,7 @@
 /** Helpers for writing lessons. */
-import { ratio, type Range } from '../../sim-core/base/integers.ts';
+import { ratio, type Range } from '../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
-import type { Claim } from '../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../sim-core/checkers/claims/claim.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Expectation, Lesson } from '../../sim-core/lesson/lesson.ts';
 import { ms } from '../../sim-core/base/time.ts';

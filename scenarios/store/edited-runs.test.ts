@@ -1,7 +1,7 @@
 /** Tests the store's fixes and claims under a user's faults. */
 import { expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
-import type { Pattern } from '../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../sim-core/kernel/events/pattern.ts';
 import { crash, pause, restart, resume, THAT_NODE } from '../../sim-core/network/faults.ts';
 import { run } from '../../sim-core/run/run.ts';
 import type { Fault, Intervention, RunSpec } from '../../sim-core/spec/spec.ts';

@@ -1,5 +1,5 @@
 /** Tests of the store's assumptions on a run. */
-import type { TraceEvent } from '../../sim-core/kernel/event.ts';
+import type { TraceEvent } from '../../sim-core/kernel/events/event.ts';
 import { citeEvent, selectEvents } from '../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 

@@ -5,12 +5,12 @@
  * each step at random from all enabled events, so any message delay or fault can occur.
  */
 import { describe, expect, it } from 'vitest';
-import { uniformBelow } from '../../sim-core/base/integers.ts';
-import { keyedRng } from '../../sim-core/base/rng.ts';
-import { isSafe } from '../../sim-core/explore/check-interleavings.ts';
-import { matchTimers } from '../../sim-core/kernel/match-names.ts';
-import { createScheduler } from '../../sim-core/kernel/enumerate-interleavings.ts';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { uniformBelow } from '../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
+import { isSafe } from '../../sim-core/explore/exhaustive/check-interleavings.ts';
+import { matchTimers } from '../../sim-core/kernel/schedule/match-names.ts';
+import { createScheduler } from '../../sim-core/kernel/schedule/enumerate-interleavings.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { scenario as migrationHole } from './lessons/migration-hole/scenario.ts';

@@ -1,11 +1,11 @@
 /** Deliveries of a run, and changes to a cluster that should not move them. */
-import type { Choices } from '../../sim-core/base/choices.ts';
+import type { Choices } from '../../sim-core/base/random/choices.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import { defineMachine, send } from '../../sim-core/kernel/machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
+import { defineMachine, send } from '../../sim-core/kernel/parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/parts/part.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
-import { BOUNDS } from '../../sim-core/kernel/world.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS } from '../../sim-core/kernel/world/world.ts';
 import type { Cluster } from '../../sim-core/lesson/scenario.ts';
 import type { Network } from '../../sim-core/network/rules.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';

@@ -1,5 +1,5 @@
 /** A run with its diagnoses, for tests. */
-import type { Intervention } from '../../sim-core/kernel/interventions.ts';
+import type { Intervention } from '../../sim-core/kernel/schedule/interventions.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { diagnose } from '../../sim-core/run/assumptions/diagnose.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';

@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../sim-core/base/names.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../sim-core/checkers/claims/claim.ts';
 import { crash, restart } from '../../sim-core/network/faults.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';

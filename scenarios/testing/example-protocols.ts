@@ -3,7 +3,7 @@ import { assert } from '../../sim-core/base/assert.ts';
 import type { Assumption } from '../../sim-core/lesson/fault-model.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { readText } from '../../sim-core/testing/repository.ts';
-import { loadSource } from '../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../sim-core/testing/authoring/user-protocol.ts';
 import { findMissingAcceptors } from '../classics/lessons/paxos/fault-model.ts';
 
 type Rule = Omit<Assumption, 'sentence' | 'source' | 'lesson'>;

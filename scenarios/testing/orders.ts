@@ -8,7 +8,7 @@ import {
   checkInterleavings,
   findMismatches,
   isSafe,
-} from '../../sim-core/explore/check-interleavings.ts';
+} from '../../sim-core/explore/exhaustive/check-interleavings.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { countOrders, countPaths, type Counts } from '../../sim-core/testing/paths.ts';
 

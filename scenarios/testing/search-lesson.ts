@@ -4,7 +4,7 @@
  */
 import { createSearchRequest } from './stored/search-request.ts';
 import { summarizeSearches, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
-import { searchAll } from '../../sim-core/explore/states/search.ts';
+import { searchAll } from '../../sim-core/explore/exhaustive/search.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
 export function searchLesson(scenario: Scenario): SearchedLesson {

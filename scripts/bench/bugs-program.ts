@@ -10,7 +10,7 @@ import { finish } from '../../sim-core/base/computation.ts';
 import { planSearches } from '../../sim-core/explore/guided/plan.ts';
 import { searchGuided } from '../../sim-core/explore/guided/search.ts';
 import { listTargets } from '../../sim-core/explore/guided/targets.ts';
-import { getModel, searchProtocol } from '../../sim-core/explore/search-protocol.ts';
+import { getModel, searchProtocol } from '../../sim-core/explore/exhaustive/search-protocol.ts';
 import { findFailingSeed } from '../../sim-core/explore/shrink-protocol.ts';
 import { Swarm } from '../../sim-core/explore/swarm/swarm.ts';
 import { listBugClaims } from '../../sim-core/lesson/bug.ts';
@@ -18,7 +18,7 @@ import { DEFAULT_CHECK_SEEDS, DEFAULT_CHECK_STATES } from '../../sim-core/lesson
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { DEFAULT_EFFORT } from '../../sim-core/reports/guided.ts';
 import { SWARM_DEFAULTS } from '../../sim-core/reports/swarm.ts';
-import { toSeedSpec } from '../../sim-core/run/example.ts';
+import { toSeedSpec } from '../../sim-core/run/steps/example.ts';
 import { cpuStopwatch, median, printFigures } from './figure.ts';
 import { pickCases, pickSize } from './workload.ts';
 

@@ -3,11 +3,11 @@
  * default, values repeat and linearization points are unknown, so the checker has to search for an
  * order. A suffix on the name marks a variation.
  */
-import type { HistoryOperation } from '../../sim-core/checkers/history.ts';
+import type { HistoryOperation } from '../../sim-core/checkers/histories/history.ts';
 import {
   checkLinearizability,
   type LinearizabilityResult,
-} from '../../sim-core/checkers/linearizability.ts';
+} from '../../sim-core/checkers/linearizability/linearizability.ts';
 import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register } from '../../sim-core/checkers/models/register.ts';
 import { generateHistory, generateHopeless, corruptRead, withoutPoints } from './random-history.ts';

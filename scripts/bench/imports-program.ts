@@ -4,7 +4,7 @@
  * that 400,000 fit the size limit.
  */
 import { assert } from '../../sim-core/base/assert.ts';
-import { openFiles } from '../../sim-core/formats/imports/open.ts';
+import { openFiles } from '../../sim-core/formats/open/open.ts';
 import { ALL_PARTS } from '../../sim-core/formats/imports/source.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
 import { createOtlp } from './otlp-file.ts';

@@ -2,7 +2,7 @@
  * Jepsen histories of a correct store, as the text of a file. In each step, one random client
  * invokes an operation, has it executed, or completes it.
  */
-import { keyedRng } from '../../sim-core/base/rng.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
 
 /** Returns a random integer below the limit. */
 type Pick = (limit: number) => number;

@@ -9,13 +9,13 @@
  * Every trace event counts here, because these runs consist mostly of socket calls and callbacks
  * between messages.
  */
-import { keyedRng } from '../../sim-core/base/rng.ts';
-import type { Range } from '../../sim-core/base/integers.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
+import type { Range } from '../../sim-core/base/random/integers.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../../sim-core/kernel/parts/part.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
-import { BOUNDS } from '../../sim-core/kernel/world.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS } from '../../sim-core/kernel/world/world.ts';
 import type { Network } from '../../sim-core/network/rules.ts';
 import {
   flowMachine,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { paxos } from '../../scenarios/models/paxos.ts';
 import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
-import { searchAll } from '../../sim-core/explore/states/search.ts';
+import { searchAll } from '../../sim-core/explore/exhaustive/search.ts';
 
 test.each([false, true])(
   'Paxos in the API has the built-in model’s states (symmetry: %s)',

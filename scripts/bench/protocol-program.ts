@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { paxos } from '../../scenarios/models/paxos.ts';
 import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
-import { searchAll } from '../../sim-core/explore/states/search.ts';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { searchAll } from '../../sim-core/explore/exhaustive/search.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
 import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
 import { cpuStopwatch, median, printFigures, type Figures } from './figure.ts';

@@ -3,12 +3,12 @@
  * snapshots. Traces and claims are off, because they would retain the run.
  */
 import { getHeapSpaceStatistics } from 'node:v8';
-import { keyedRng } from '../../sim-core/base/rng.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
-import type { Recorder } from '../../sim-core/kernel/recorder.ts';
+import type { Recorder } from '../../sim-core/kernel/events/recorder.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
-import { BOUNDS } from '../../sim-core/kernel/world.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS } from '../../sim-core/kernel/world/world.ts';
 import {
   raftClient,
   raftServer,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { ratio } from '../../sim-core/base/integers.ts';
+import { ratio } from '../../sim-core/base/random/integers.ts';
 import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import { readState, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
-import { at } from '../../sim-core/kernel/script.ts';
+import { readState, standardStepper, type Stepper } from '../../sim-core/kernel/parts/stepper.ts';
+import { at } from '../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, partition, restart } from '../../sim-core/network/faults.ts';
 import {
   counter,
@@ -13,9 +13,9 @@ import {
 } from '../../scenarios/raft/protocol/index.ts';
 import { runUntimed, untimedOptions } from '../../scenarios/raft/protocol/testing/untimed.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
-import { BOUNDS, type WorldSpec } from '../../sim-core/kernel/world.ts';
-import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';
-import { keyedRng } from '../../sim-core/base/rng.ts';
+import { BOUNDS, type WorldSpec } from '../../sim-core/kernel/world/world.ts';
+import { recordFingerprint } from '../../sim-core/trace/recorder/fingerprint.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
 import { reducerStepper } from './raft-reducer.ts';
 
 const bare = { appendsNoOp: false, sessions: false, persistsVotes: false };

@@ -3,16 +3,16 @@
  * same effects in the same order, so runs have the same fingerprints. The benchmark runs both on
  * the same kernel to measure the overhead of state machines.
  */
-import type { Effect } from '../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../sim-core/kernel/part.ts';
+import type { Effect } from '../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../sim-core/kernel/parts/part.ts';
 import {
   standardStepper,
   type MachineState,
   type Input,
   type StepResult,
   type Stepper,
-} from '../../sim-core/kernel/stepper.ts';
+} from '../../sim-core/kernel/parts/stepper.ts';
 import { recalledFact, cachedReply } from '../../scenarios/raft/protocol/nodes/applying.ts';
 import * as elections from '../../scenarios/raft/protocol/nodes/elections.ts';
 import { resolveSettings, type RaftOptions } from '../../scenarios/raft/protocol/index.ts';

@@ -1,6 +1,6 @@
 /** The kernel is fast because most steps bypass XState. This test counts the steps that do not. */
 import { expect, it, vi } from 'vitest';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
 import { plainRunner } from './raft.ts';
 
 it('takes the fast path for nearly every step of the Raft benchmark', ({ onTestFinished }) => {

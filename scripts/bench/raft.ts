@@ -4,19 +4,23 @@
  * entry of the event queue. The same protocol also runs as a plain reducer, and the difference is
  * the overhead of state machines.
  */
-import { ratio } from '../../sim-core/base/integers.ts';
-import { keyedRng } from '../../sim-core/base/rng.ts';
+import { ratio } from '../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
-import type { Recorder } from '../../sim-core/kernel/recorder.ts';
-import { referenceStepper, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
+import type { Recorder } from '../../sim-core/kernel/events/recorder.ts';
+import {
+  referenceStepper,
+  standardStepper,
+  type Stepper,
+} from '../../sim-core/kernel/parts/stepper.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
-import { BOUNDS, type RunOutcome } from '../../sim-core/kernel/world.ts';
+import { BOUNDS, type RunOutcome } from '../../sim-core/kernel/world/world.ts';
 import type { Network } from '../../sim-core/network/rules.ts';
 import { raftClient, raftServer, register } from '../../scenarios/raft/protocol/index.ts';
 import { getTraceSize, type TraceData } from '../../sim-core/trace/columns.ts';
-import { recordFingerprint } from '../../sim-core/trace/fingerprint.ts';
+import { recordFingerprint } from '../../sim-core/trace/recorder/fingerprint.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
-import { nodeInfo, recordTrace, type TraceRecorder } from '../../sim-core/trace/record.ts';
+import { nodeInfo, recordTrace, type TraceRecorder } from '../../sim-core/trace/recorder/record.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { percentile, type Figures } from './figure.ts';

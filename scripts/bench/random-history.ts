@@ -3,8 +3,8 @@
  * time step one operation is invoked, takes effect or completes.
  */
 import type { Json } from '../../sim-core/base/json.ts';
-import { keyedRng } from '../../sim-core/base/rng.ts';
-import type { HistoryOperation } from '../../sim-core/checkers/history.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
+import type { HistoryOperation } from '../../sim-core/checkers/histories/history.ts';
 
 export interface HistoryOptions {
   readonly operations: number;

@@ -2,8 +2,8 @@
  * Benchmark of the largest inputs. It reads a recording and checks histories, each close to the
  * size limit.
  */
-import { JUDGE_LARGE } from '../../sim-core/testing/large-histories.ts';
-import { largeRecording, openRecording } from '../../sim-core/testing/recording-file.ts';
+import { JUDGE_LARGE } from '../../sim-core/testing/histories/large-histories.ts';
+import { largeRecording, openRecording } from '../../sim-core/testing/histories/recording-file.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
 import { readPeakKilobytes } from './peak-memory.js';
 import { pickCases, pickSize } from './workload.ts';

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { findFailingRun } from '../../scenarios/testing/failing.ts';
-import { shrink } from '../../sim-core/explore/shrink.ts';
+import { shrink } from '../../sim-core/explore/shrink/shrink.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { median, printFigures } from './figure.ts';
 import { pickCases } from './workload.ts';

@@ -1,6 +1,6 @@
 /** Sketch benchmark: the time from a keystroke to the painted figure and answers, at 200 events. */
 import type { Browser, Page } from '@playwright/test';
-import { writeSketchLink } from '../../sim-core/sketches/link.ts';
+import { writeSketchLink } from '../../sim-core/sketches/notation/link.ts';
 import { ROOT } from '../command.ts';
 import { withBuiltPage } from './built-page.ts';
 import { median, type Figures } from './figure.ts';

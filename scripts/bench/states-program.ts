@@ -8,7 +8,7 @@ import { election } from '../../scenarios/models/election.ts';
 import type { Model } from '../../scenarios/models/define/model.ts';
 import { paxos } from '../../scenarios/models/paxos.ts';
 import { twoPhase } from '../../scenarios/models/two-phase.ts';
-import { searchAll, searchStates } from '../../sim-core/explore/states/search.ts';
+import { searchAll, searchStates } from '../../sim-core/explore/exhaustive/search.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { cpuStopwatch, median, printFigures, type Figures } from './figure.ts';
 import { pickCases, pickSize } from './workload.ts';

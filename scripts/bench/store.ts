@@ -2,10 +2,14 @@
  * Kernel benchmark on tiny runs: `store/put-versus-update` over many seeds, including start-up
  * cost. An event is an executed entry of the event queue.
  */
-import { keyedRng } from '../../sim-core/base/rng.ts';
-import { referenceStepper, standardStepper, type Stepper } from '../../sim-core/kernel/stepper.ts';
+import { keyedRng } from '../../sim-core/base/random/rng.ts';
+import {
+  referenceStepper,
+  standardStepper,
+  type Stepper,
+} from '../../sim-core/kernel/parts/stepper.ts';
 import { runWorld } from '../../sim-core/kernel/run-world.ts';
-import { BOUNDS } from '../../sim-core/kernel/world.ts';
+import { BOUNDS } from '../../sim-core/kernel/world/world.ts';
 import { getParameters, run } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { scenario as putVersusUpdate } from '../../scenarios/store/lessons/put-versus-update/scenario.ts';

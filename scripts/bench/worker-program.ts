@@ -4,10 +4,10 @@
  */
 import { DEFAULT_SEARCH_BYTES } from '../../app/worker/job-messages.ts';
 import { inSlices } from '../../app/worker/slices.ts';
-import { advanceSearch } from '../../sim-core/explore/advance-search.ts';
+import { advanceSearch } from '../../sim-core/explore/exhaustive/advance-search.ts';
 import { election } from '../../scenarios/models/election.ts';
 import type { SearchReport } from '../../sim-core/reports/search.ts';
-import { searchStates } from '../../sim-core/explore/states/search.ts';
+import { searchStates } from '../../sim-core/explore/exhaustive/search.ts';
 
 interface Port {
   postMessage(message: unknown): void;

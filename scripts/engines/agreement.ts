@@ -1,5 +1,5 @@
 /** Comparison of runs between two engines. */
-import { describeDifference } from '../../sim-core/trace/describe-event.ts';
+import { describeDifference } from '../../sim-core/trace/words/describe-event.ts';
 import { firstDifference, type ComparableRun } from '../../sim-core/trace/difference.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';

@@ -8,8 +8,8 @@ import { loadTrustedScenario } from '../../sim-core/authoring/source/load-truste
 import { run } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { COUNTERS, NATIVE_CASES } from '../../sim-core/testing/engine-cases.ts';
-import { observeCase, toCaseSource } from '../../sim-core/testing/engine-cases.ts';
+import { COUNTERS, NATIVE_CASES } from '../../sim-core/testing/authoring/engine-cases.ts';
+import { observeCase, toCaseSource } from '../../sim-core/testing/authoring/engine-cases.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import type { RunFingerprint } from '../../scenarios/testing/stored/variant-runs.ts';

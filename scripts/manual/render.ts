@@ -10,7 +10,7 @@ import { unified } from 'unified';
 import type { Heading, ManualPage, Passage } from '../../app/routes/docs/manual.ts';
 import { toManualHash, TUTORIAL } from '../../app/ui/page/manual-address.ts';
 import { assert } from '../../sim-core/base/assert.ts';
-import { writeSketchLink } from '../../sim-core/sketches/link.ts';
+import { writeSketchLink } from '../../sim-core/sketches/notation/link.ts';
 import { readSketch } from '../../sim-core/sketches/read.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { readRunFile } from '../../sim-core/spec/run-file.ts';

@@ -2,9 +2,9 @@
  * Runs with random faults, which check one variant's guarantees. Variants that have no guarantees,
  * or that empty a disk, are skipped.
  */
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
-import { checkInterventions } from '../../sim-core/lesson/check-script.ts';
+import type { Verdict } from '../../sim-core/checkers/claims/claim.ts';
+import { standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
+import { checkInterventions } from '../../sim-core/run/check-script.ts';
 import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';

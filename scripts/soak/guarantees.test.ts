@@ -1,8 +1,8 @@
 /** Guarantees that apply to a random run. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import { at, when, type ScriptedFault } from '../../sim-core/kernel/script.ts';
+import type { Verdict } from '../../sim-core/checkers/claims/claim.ts';
+import { at, when, type ScriptedFault } from '../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../sim-core/network/faults.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';

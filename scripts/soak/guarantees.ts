@@ -1,6 +1,6 @@
 /** Guarantees: the claims that must hold in a random run. */
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import type { ScriptedFault } from '../../sim-core/kernel/script.ts';
+import type { Verdict } from '../../sim-core/checkers/claims/claim.ts';
+import type { ScriptedFault } from '../../sim-core/kernel/schedule/script.ts';
 import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import type { Intervention, RunSpec } from '../../sim-core/spec/spec.ts';
 

@@ -4,8 +4,8 @@ import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shard-fil
 import { SCENARIOS as LIVE } from '../../scenarios/live-scenarios.ts';
 import { MODELS } from '../../scenarios/models/all.ts';
 import type { Model } from '../../scenarios/models/define/model.ts';
-import { MAX_SEED } from '../../sim-core/base/rng.ts';
-import { formatList } from '../../sim-core/base/format.ts';
+import { MAX_SEED } from '../../sim-core/base/random/rng.ts';
+import { formatList } from '../../sim-core/base/text/format.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import { isNamed, selectLessons } from '../../sim-core/lesson/select-lessons.ts';

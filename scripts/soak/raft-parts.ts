@@ -3,9 +3,9 @@
  * a parameter, so a random spec picks a random combination.
  */
 import { ms } from '../../sim-core/base/time.ts';
-import { historyClaim } from '../../sim-core/checkers/history-claim.ts';
-import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
-import { judgeHistory } from '../../sim-core/checkers/linearizable.ts';
+import { historyClaim } from '../../sim-core/checkers/histories/history-claim.ts';
+import type { ClaimInfo } from '../../sim-core/checkers/claims/claim.ts';
+import { judgeHistory } from '../../sim-core/checkers/linearizability/linearizable.ts';
 import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register as registerModel } from '../../sim-core/checkers/models/register.ts';
 import { SAFETY } from '../../scenarios/raft/protocol/claims/claim-words.ts';

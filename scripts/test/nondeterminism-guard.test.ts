@@ -1,8 +1,8 @@
 /** The guard catches state machines that read a clock or random numbers, and no other code. */
 import { describe, expect, it } from 'vitest';
-import { defineMachine, update, when } from '../../sim-core/kernel/machine.ts';
-import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
-import { referenceStepper, standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { defineMachine, update, when } from '../../sim-core/kernel/parts/machine.ts';
+import { defineNode, definePart } from '../../sim-core/kernel/parts/part.ts';
+import { referenceStepper, standardStepper } from '../../sim-core/kernel/parts/stepper.ts';
 import { runTiny } from '../../sim-core/testing/tiny.ts';
 
 const SOURCES: readonly (readonly [string, () => unknown])[] = [

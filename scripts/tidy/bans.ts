@@ -41,7 +41,10 @@ const LOADERS = /^scenarios\/(?:challenges\/|live\/)?load\.ts$/;
 const GLOBALS_GUARD = 'sim-core/authoring/runtime/globals.ts';
 
 /** The second file only disarms the actors that a user's file creates. */
-const ACTOR_FILES = ['sim-core/kernel/stepper.ts', 'sim-core/authoring/runtime/machine-imports.ts'];
+const ACTOR_FILES = [
+  'sim-core/kernel/parts/stepper.ts',
+  'sim-core/authoring/runtime/machine-imports.ts',
+];
 const SYNTAX_GUARD = 'sim-core/authoring/source/compile.ts';
 
 /** These files read the `async` field of a user's syntax tree. */
@@ -120,7 +123,7 @@ export const BANS: readonly Ban[] = [
     pattern: /\.start\(\)/g,
     scope: 'code',
     appliesTo: isEngineFile,
-    example: ['sim-core/kernel/stepper.ts', 'createActor(machine).start();'],
+    example: ['sim-core/kernel/parts/stepper.ts', 'createActor(machine).start();'],
   },
   {
     sentence: 'state machines are pure; do not invoke or spawn actors',

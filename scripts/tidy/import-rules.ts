@@ -86,7 +86,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'sim-core/authoring/program': ['sim-core/base', 'sim-core/kernel', 'js-tokens'],
   'sim-core/authoring/api': [
     'sim-core/base',
-    'sim-core/kernel/drawing.ts',
+    'sim-core/kernel/parts/drawing.ts',
     'sim-core/authoring/program',
   ],
   'sim-core/authoring/runtime': [
@@ -268,10 +268,10 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   scripts: [
     'sim-core/*',
     'sim-core/testing/depth.ts',
-    'sim-core/testing/engine-cases.ts',
-    'sim-core/testing/large-histories.ts',
+    'sim-core/testing/authoring/engine-cases.ts',
+    'sim-core/testing/histories/large-histories.ts',
     'sim-core/testing/learned.ts',
-    'sim-core/testing/recording-file.ts',
+    'sim-core/testing/histories/recording-file.ts',
     'sim-core/testing/repository.ts',
     'sim-core/testing/walk.ts',
     'scenarios',

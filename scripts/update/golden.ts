@@ -9,7 +9,7 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { watchStory } from '../../sim-core/lesson/story.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { printEvent } from '../../sim-core/trace/transcript.ts';
+import { printEvent } from '../../sim-core/trace/words/transcript.ts';
 
 /**
  * Event lines are truncated, because a payload or a state change can have thousands of characters.

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isExpectedToFail, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
 import { isVacuous, type Coverage } from '../../sim-core/lesson/coverage.ts';
-import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
+import { computeCoverage } from '../../sim-core/run/display/claim-coverage.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { formatSource, writeFiles } from './files.ts';
 import { openSearchPool } from './search-pool.ts';

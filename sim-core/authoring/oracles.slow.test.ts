@@ -2,16 +2,27 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical } from '../base/json.ts';
-import { shrink } from '../explore/shrink.ts';
-import { searchStates } from '../explore/states/search.ts';
-import { mergeShards, toShardResult } from '../explore/states/shards.ts';
-import { referenceStepper } from '../kernel/stepper.ts';
-import { extractSteps } from '../run/extract-steps.ts';
+import { shrink } from '../explore/shrink/shrink.ts';
+import { searchStates } from '../explore/exhaustive/search.ts';
+import { mergeShards, toShardResult } from '../explore/exhaustive/shards.ts';
+import { referenceStepper } from '../kernel/parts/stepper.ts';
+import { extractSteps } from '../run/steps/extract-steps.ts';
 import type { RunResult } from '../run/run.ts';
-import { withSteps } from '../run/steps.ts';
+import { withSteps } from '../spec/steps.ts';
 import { byDepth, chooseShare } from '../testing/depth.ts';
-import { getRunTrace, getVerdict, listEvents, loadBody } from '../testing/user-protocol.ts';
-import { loadSource, replayLink, toLink, toSource, unwrap } from '../testing/user-protocol.ts';
+import {
+  getRunTrace,
+  getVerdict,
+  listEvents,
+  loadBody,
+} from '../testing/authoring/user-protocol.ts';
+import {
+  loadSource,
+  replayLink,
+  toLink,
+  toSource,
+  unwrap,
+} from '../testing/authoring/user-protocol.ts';
 import { lightCone, relation } from '../trace/causality.ts';
 
 /** A leader picks a value for two followers. The claim `outcome` fails with the final state. */

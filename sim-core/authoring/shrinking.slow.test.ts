@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { finish } from '../base/computation.ts';
 import { shrinkProtocol } from '../explore/shrink-protocol.ts';
-import { getVerdict, loadBody, unwrap } from '../testing/user-protocol.ts';
+import { getVerdict, loadBody, unwrap } from '../testing/authoring/user-protocol.ts';
 
 function shrinkSeed(body) {
   const protocol = loadBody(body);

@@ -4,16 +4,16 @@ import { err, ok, type Result } from '../base/result.ts';
 import { validateCausal } from './causal/check.ts';
 import { judgeCausal, judgeCausalMemory } from './causal/judge.ts';
 import { proveCausal } from './causal/prove.ts';
-import type { Judgement } from './claim.ts';
-import type { HistoryOperation } from './history.ts';
-import { checkLinearizability, mergeKeyOrders } from './linearizability.ts';
-import type { LinearizabilityOptions } from './linearizability.ts';
-import { judgeHistory, type HistoryJudgement } from './linearizable.ts';
+import type { Judgement } from './claims/claim.ts';
+import type { HistoryOperation } from './histories/history.ts';
+import { checkLinearizability, mergeKeyOrders } from './linearizability/linearizability.ts';
+import type { LinearizabilityOptions } from './linearizability/linearizability.ts';
+import { judgeHistory, type HistoryJudgement } from './linearizability/linearizable.ts';
 import type { AnyModel } from './models/all.ts';
-import { checkSequential } from './sequential.ts';
-import { judgeSequential } from './sequentially-consistent.ts';
+import { checkSequential } from './sequential/sequential.ts';
+import { judgeSequential } from './sequential/sequentially-consistent.ts';
 import { findUnknownModel, LEVELS, splitModels } from './transactions/levels.ts';
-import type { Proof } from './valid-order.ts';
+import type { Proof } from './causal/valid-order.ts';
 
 type Property =
   | 'linearizable'

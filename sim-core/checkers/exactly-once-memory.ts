@@ -7,10 +7,17 @@
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { holds, unknown, violated, type Judgement, type Monitor, type RunEnd } from './claim.ts';
-import { serializeState } from './monitor-state.ts';
-import type { ClaimMemory } from './memory.ts';
-import { readFact } from './stated.ts';
+import {
+  holds,
+  unknown,
+  violated,
+  type Judgement,
+  type Monitor,
+  type RunEnd,
+} from './claims/claim.ts';
+import { serializeState } from './claims/monitor-state.ts';
+import type { ClaimMemory } from './claims/memory.ts';
+import { readFact } from './claims/stated.ts';
 
 /** Outcomes of a request that violate the claim. */
 export interface ForbiddenOutcomes {

@@ -9,9 +9,9 @@ import {
   loses,
   recalls,
   sends,
-} from '../testing/request-events.ts';
-import { judgeEvents, type EventBuilder } from '../testing/event-builder.ts';
-import type { Claim, ClaimInfo } from './claim.ts';
+} from '../testing/events/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../testing/events/event-builder.ts';
+import type { Claim, ClaimInfo } from './claims/claim.ts';
 import { exactlyOnce, executedAtMostOnce, noReplyBeforeExecution } from './exactly-once.ts';
 
 const WORDS: ClaimInfo = {

@@ -13,7 +13,7 @@ import {
   type Judgement,
   type Monitor,
   type RunEnd,
-} from './claim.ts';
+} from './claims/claim.ts';
 import { createRequestMemory, type ForbiddenOutcomes } from './exactly-once-memory.ts';
 import {
   LEDGER_NEEDS,
@@ -21,8 +21,8 @@ import {
   type Execution,
   type RequestCopy,
   type RequestRecord,
-} from './requests.ts';
-import { toWitness } from './stated.ts';
+} from './histories/requests.ts';
+import { toWitness } from './claims/stated.ts';
 
 /**
  * The scope in which a second execution is a violation. Use *in one server’s life* for a replicated

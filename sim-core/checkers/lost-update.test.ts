@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { event, judgeEvents, type EventBuilder } from '../testing/event-builder.ts';
-import type { ClaimInfo } from './claim.ts';
+import { event, judgeEvents, type EventBuilder } from '../testing/events/event-builder.ts';
+import type { ClaimInfo } from './claims/claim.ts';
 import { lostUpdate } from './lost-update.ts';
 
 const WORDS: ClaimInfo = {

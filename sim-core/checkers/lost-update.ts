@@ -6,11 +6,11 @@
  *     A  read 10 ──────────── write 11
  *     B        read 10 ── write 11       two updates, of which only one survives
  */
-import { count } from '../base/format.ts';
+import { count } from '../base/text/format.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { holds, violated, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
-import { projectMap, stateUntilDecided } from './monitor-state.ts';
-import { readFact } from './stated.ts';
+import { holds, violated, type Claim, type ClaimInfo, type Judgement } from './claims/claim.ts';
+import { projectMap, stateUntilDecided } from './claims/monitor-state.ts';
+import { readFact } from './claims/stated.ts';
 
 interface VersionSighting {
   readonly version: number;

@@ -1,6 +1,6 @@
 /** The models that a user's protocol can name in its claims about the history. */
 import { MODELS, type AnyModel } from './models/all.ts';
-import { database } from './transactions/model.ts';
+import { database } from './models/database.ts';
 
 /** The entry store belongs to one family of lessons. */
 export const PUBLIC_MODELS = MODELS.filter(({ name }) => name !== 'entry-store');

@@ -3,23 +3,23 @@
  * latencies, and miss rare orders. The search tries every order of a smaller configuration, and
  * ignores time. A violation counts whichever of them finds it.
  */
-import { CALLS_RETURN } from '../base/calls-return.ts';
-import { NO_ERRORS } from '../base/no-errors.ts';
-import type { Step } from '../kernel/interventions.ts';
+import { CALLS_RETURN } from '../conventions/calls-return.ts';
+import { NO_ERRORS } from '../conventions/no-errors.ts';
+import type { Step } from '../kernel/schedule/interventions.ts';
 import { forbidsErrors } from '../lesson/bug.ts';
 import type { CheckRow, ClaimSearch } from '../lesson/check-row.ts';
 import { isObservation } from '../lesson/observation.ts';
 import { MAX_USAGE_SEEDS } from '../lesson/coverage.ts';
 import type { Scenario } from '../lesson/scenario.ts';
-import { runExample, toSeedSpec } from '../run/example.ts';
+import { runExample, toSeedSpec } from '../run/steps/example.ts';
 import { applyDoubts, listFirstSeeds, STALL_SEEDS } from './doubts.ts';
-import { describeAbsence } from './expectations.ts';
+import { describeAbsence } from './seeds/expectations.ts';
 import { explainSearchOnly } from './explain-search-only.ts';
 import { failOnFatalRun, failOnSeed } from './fatal-runs.ts';
 import { listCounted, reportSearches } from './guided/plan.ts';
 import type { VariantSearchResult } from './guided/search-variant.ts';
 import { listOpenClaims } from './guided/targets.ts';
-import { getModel, toModelSpec, type FoundSteps } from './search-protocol.ts';
+import { getModel, toModelSpec, type FoundSteps } from './exhaustive/search-protocol.ts';
 import {
   describeParameters,
   lacksDepth,
@@ -28,10 +28,10 @@ import {
   type SearchReport,
 } from '../reports/search.ts';
 import { findUnchecked } from '../reports/strict.ts';
-import { reportStuckWork } from './stuck-work.ts';
-import type { Tally } from './tally.ts';
-import { checkDecidedRuns } from './undecided-runs.ts';
-import { describeBudgets } from '../lesson/describe-budgets.ts';
+import { reportStuckWork } from './seeds/stuck-work.ts';
+import type { Tally } from './seeds/tally.ts';
+import { checkDecidedRuns } from './seeds/undecided-runs.ts';
+import { describeBudgets } from '../lesson/words/describe-budgets.ts';
 
 /** The results of one variant. */
 export interface VariantResults {

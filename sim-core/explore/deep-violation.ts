@@ -1,6 +1,6 @@
 /** The guided search for one violation, after an incomplete exhaustive search has found none. */
 import type { Computation } from '../base/computation.ts';
-import { NO_ERRORS } from '../base/no-errors.ts';
+import { NO_ERRORS } from '../conventions/no-errors.ts';
 import { DEFAULT_CHECK_STATES } from '../lesson/coverage.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { getSearchSeed } from '../lesson/search-seed.ts';
@@ -9,7 +9,7 @@ import type { SearchReport } from '../reports/search.ts';
 import { planSearchesAfter } from './guided/plan.ts';
 import { searchGuided } from './guided/search.ts';
 import { listOpenClaims, listTargets } from './guided/targets.ts';
-import { getModel, searchProtocol } from './search-protocol.ts';
+import { getModel, searchProtocol } from './exhaustive/search-protocol.ts';
 
 /**
  * Repeats the guided searches of `check`, and so finds what `check` finds with the same effort.

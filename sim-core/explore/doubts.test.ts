@@ -1,6 +1,6 @@
 /** Searches that finish, but prove nothing. */
 import { expect, it } from 'vitest';
-import { loadBody } from '../testing/user-protocol.ts';
+import { loadBody } from '../testing/authoring/user-protocol.ts';
 
 const ROLE = `const a = sim.role('a', { count: 2, state: { n: 0 } });
   sim.always('small', () => a.states.every(({ n }) => n < 2));`;

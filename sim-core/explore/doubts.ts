@@ -1,15 +1,15 @@
 /** Withdraws the proofs of a search whose runs are not those that the author means. */
-import { CALLS_RETURN } from '../base/calls-return.ts';
+import { CALLS_RETURN } from '../conventions/calls-return.ts';
 import type { Computation } from '../base/computation.ts';
-import { NO_ERRORS } from '../base/no-errors.ts';
+import { NO_ERRORS } from '../conventions/no-errors.ts';
 import { FAULT_BUDGETS } from '../lesson/budgets.ts';
 import { forbidsErrors } from '../lesson/bug.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { Finding, SearchOptions, SearchReport } from '../reports/search.ts';
-import { toSeedSpec } from '../run/example.ts';
+import { toSeedSpec } from '../run/steps/example.ts';
 import { createSeedRunner, getParameters } from '../run/run.ts';
-import type { SearchedVariant } from './grow-budgets.ts';
-import { searchStates } from './states/search.ts';
+import type { SearchedVariant } from './exhaustive/grow-budgets.ts';
+import { searchStates } from './exhaustive/search.ts';
 
 export interface Doubts {
   /** The error of a step that depends on data that a package has kept. */

@@ -1,5 +1,5 @@
 /** The reason why seeds miss a violation that a search has found, and what to do about it. */
-import type { Step } from '../kernel/interventions.ts';
+import type { Step } from '../kernel/schedule/interventions.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
 import { getStepNode } from './shrink/readability.ts';

@@ -2,17 +2,17 @@
  * Runs that fail a row of `check` whatever its other runs show: an error in a claim's own code, and
  * an operation that is stuck although no fault occurred.
  */
-import { CALLS_RETURN } from '../base/calls-return.ts';
-import { count } from '../base/format.ts';
-import { NO_ERRORS } from '../base/no-errors.ts';
+import { CALLS_RETURN } from '../conventions/calls-return.ts';
+import { count } from '../base/text/format.ts';
+import { NO_ERRORS } from '../conventions/no-errors.ts';
 import { isClaimError } from '../lesson/bug.ts';
 import type { CheckRow, ExampleRun } from '../lesson/check-row.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { OutcomeCount } from '../reports/sample.ts';
 import type { SearchReport } from '../reports/search.ts';
-import { runExample, toSeedSpec } from '../run/example.ts';
-import { toModelSpec, type FoundSteps } from './search-protocol.ts';
-import type { Tally } from './tally.ts';
+import { runExample, toSeedSpec } from '../run/steps/example.ts';
+import { toModelSpec, type FoundSteps } from './exhaustive/search-protocol.ts';
+import type { Tally } from './seeds/tally.ts';
 
 export interface FatalSources {
   readonly tally: Tally;

@@ -1,7 +1,7 @@
 /** Lightcone's own limits are no bug of a protocol. */
 import { expect, it } from 'vitest';
 import { applyStrict } from '../reports/strict.ts';
-import { loadBody } from '../testing/user-protocol.ts';
+import { loadBody } from '../testing/authoring/user-protocol.ts';
 
 /** Each poll makes 50 choices, so 20 polls reach the limit of a script. */
 const poller = (job, more = '') => `const s = sim.role('s', { state: { isReady: false } });

@@ -4,13 +4,13 @@
  * must occur. If another variant is meant to violate the claim, the search of that variant must
  * find the violation.
  */
-import { expectedSafetyClaims } from '../run/claim-coverage.ts';
+import { expectedSafetyClaims } from '../run/display/claim-coverage.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import type { Doubt, StoredSearch, SearchesByVariant } from '../lesson/stored-search.ts';
 import { isModelCheckable } from './states/findings.ts';
 import type { SearchReport } from '../reports/search.ts';
-import { tallyRuns } from './tally.ts';
+import { tallyRuns } from './seeds/tally.ts';
 
 export interface SearchedLesson {
   readonly searched: SearchesByVariant;

@@ -3,13 +3,13 @@
  * search of the small configuration comes first, because its first violation is a shortest one. If
  * it finds none, a failing seed is shrunk. The guided search costs most, so it comes last.
  */
-import { CALLS_RETURN } from '../base/calls-return.ts';
+import { CALLS_RETURN } from '../conventions/calls-return.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
-import { count, formatNumber } from '../base/format.ts';
-import { suggest } from '../base/nearest.ts';
-import { quoted } from '../base/quoted.ts';
+import { count, formatNumber } from '../base/text/format.ts';
+import { suggest } from '../base/text/nearest.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import type { Verdict } from '../checkers/claim.ts';
+import type { Verdict } from '../checkers/claims/claim.ts';
 import { isClaimError } from '../lesson/bug.ts';
 import { isLiveSpec } from '../lesson/live.ts';
 import { isObservation, isObservationInSearch } from '../lesson/observation.ts';
@@ -23,17 +23,22 @@ import {
   type MinimizeReport,
   type SearchReport,
 } from '../reports/search.ts';
-import { toSeedSpec } from '../run/example.ts';
+import { toSeedSpec } from '../run/steps/example.ts';
 import { createSeedRunner, run } from '../run/run.ts';
-import { findSteps } from '../run/steps.ts';
+import { findSteps } from '../spec/steps.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { findDeepViolation } from './deep-violation.ts';
-import { startMinimizing } from './minimize.ts';
-import type { MinimizeOptions } from './minimize.ts';
-import { getModel, searchProtocol, toModelSpec, type FoundSteps } from './search-protocol.ts';
-import { compactRun } from './shrink.ts';
-import { KEEPS_TIMES } from './timed/minimize.ts';
-import { describeBudgets } from '../lesson/describe-budgets.ts';
+import { startMinimizing } from './shrink/minimize.ts';
+import type { MinimizeOptions } from './shrink/minimize.ts';
+import {
+  getModel,
+  searchProtocol,
+  toModelSpec,
+  type FoundSteps,
+} from './exhaustive/search-protocol.ts';
+import { compactRun } from './shrink/shrink.ts';
+import { KEEPS_TIMES } from './shrink/minimize-timed.ts';
+import { describeBudgets } from '../lesson/words/describe-budgets.ts';
 
 export interface ProtocolShrinkOptions extends MinimizeOptions {
   /** Defaults to the first variant that has a violation. */

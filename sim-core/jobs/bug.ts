@@ -7,7 +7,11 @@ import { assert } from '../base/assert.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
 import { ok } from '../base/result.ts';
 import { findDeepViolation } from '../explore/deep-violation.ts';
-import { searchProtocol, toModelSpec, type FoundSteps } from '../explore/search-protocol.ts';
+import {
+  searchProtocol,
+  toModelSpec,
+  type FoundSteps,
+} from '../explore/exhaustive/search-protocol.ts';
 import { findFailingSeed } from '../explore/shrink-protocol.ts';
 import { isBugHidden, isClaimError, listBugClaims } from '../lesson/bug.ts';
 import type { Variant } from '../lesson/lesson.ts';

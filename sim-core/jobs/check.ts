@@ -9,17 +9,21 @@ import { checkProtocolRows } from '../explore/check-protocol.ts';
 import { searchVariant, type VariantSearchResult } from '../explore/guided/search-variant.ts';
 import { planSearchesAfter, type GuidedTask } from '../explore/guided/plan.ts';
 import { listOpenClaims } from '../explore/guided/targets.ts';
-import { lessonRows, listBatches, type RunBatch } from '../explore/lesson-rows.ts';
-import { checkModel, describeFindings } from '../explore/search-protocol.ts';
-import { serializeTally, sumTallies, type SerializedTally } from '../explore/serialized-tally.ts';
-import { NO_RUNS, tallyRuns } from '../explore/tally.ts';
+import { lessonRows, listBatches, type RunBatch } from '../explore/seeds/lesson-rows.ts';
+import { checkModel, describeFindings } from '../explore/exhaustive/search-protocol.ts';
+import {
+  serializeTally,
+  sumTallies,
+  type SerializedTally,
+} from '../explore/seeds/serialized-tally.ts';
+import { NO_RUNS, tallyRuns } from '../explore/seeds/tally.ts';
 import { listExpectedFailures } from '../lesson/bug.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { SeedRange } from '../reports/sample.ts';
 import type { SearchReport } from '../reports/search.ts';
 import { applyStrict, STRICT_NEEDS_PROTOCOL } from '../reports/strict.ts';
-import { withCoverage } from '../run/claim-coverage.ts';
+import { withCoverage } from '../run/display/claim-coverage.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { splitSeeds, takeShard, type Job, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';

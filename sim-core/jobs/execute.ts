@@ -1,7 +1,7 @@
 /** Opening of any job, and the inline executor, which runs its tasks in the calling thread. */
 import type * as z from 'zod/mini';
 import { finish, type Computation, type ProgressListener } from '../base/computation.ts';
-import { borrowRealm } from '../base/realm.ts';
+import { borrowRealm } from '../conventions/realm.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { isLiveId } from '../lesson/live.ts';

@@ -2,15 +2,15 @@
  * Test generation. Turns a failing run into a regression test for another project. See `follow` in
  * `package/index.ts`.
  */
-import { fieldsToSource, oneLine, toSource, toTemplate } from '../base/to-source.ts';
+import { fieldsToSource, oneLine, toSource, toTemplate } from '../base/text/to-source.ts';
 import { writeLink } from '../spec/link.ts';
 import { unpackCode } from '../spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { pickEnd, type RunSpec, type Steps } from '../spec/spec.ts';
-import { describeSteps, openGuidedTrace } from '../run/describe-steps.ts';
-import { findSteps, withSteps } from '../run/steps.ts';
+import { describeSteps, openGuidedTrace } from '../run/steps/describe-steps.ts';
+import { findSteps, withSteps } from '../spec/steps.ts';
 import { findSafeVariants } from '../explore/shrink/safe-variants.ts';
 
 /** A run with more steps than this is written as a link instead of one step per line. */

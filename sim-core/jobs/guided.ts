@@ -5,7 +5,7 @@ import { planSearches, reportSearches, type GuidedTask } from '../explore/guided
 import { searchGuided } from '../explore/guided/search.ts';
 import { listTargets } from '../explore/guided/targets.ts';
 import type { GuidedSearchResult } from '../reports/guided.ts';
-import { toSeedSpec } from '../run/example.ts';
+import { toSeedSpec } from '../run/steps/example.ts';
 import { toExamples } from './explore.ts';
 import { takeShard, type Job, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';

@@ -1,9 +1,9 @@
 /** The `liveness` job, which searches a variant for livelocks. */
-import { formatNumber } from '../base/format.ts';
+import { formatNumber } from '../base/text/format.ts';
 import { ok } from '../base/result.ts';
 import { LivenessSearch } from '../explore/liveness/search.ts';
 import { findLivenessTarget, toLassoSpec } from '../explore/liveness/target.ts';
-import { withFixed } from '../explore/search-protocol.ts';
+import { withFixed } from '../explore/exhaustive/search-protocol.ts';
 import { MEGABYTE } from '../reports/search.ts';
 import { createSingleTaskJob, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';

@@ -1,11 +1,11 @@
 /** Sampling jobs, which run one spec with many seeds. */
-import { formatNumber } from '../base/format.ts';
+import { formatNumber } from '../base/text/format.ts';
 import { ok } from '../base/result.ts';
-import { sampleOutcomes } from '../explore/outcome-rates.ts';
-import { createSeedSampler } from '../explore/seeds.ts';
-import { sumTallies } from '../explore/serialized-tally.ts';
-import { measureCoverage } from '../explore/states/coverage.ts';
-import { tallyRuns, type Tally } from '../explore/tally.ts';
+import { sampleOutcomes } from '../explore/seeds/outcome-rates.ts';
+import { createSeedSampler } from '../explore/seeds/seeds.ts';
+import { sumTallies } from '../explore/seeds/serialized-tally.ts';
+import { measureCoverage } from '../explore/exhaustive/coverage.ts';
+import { tallyRuns, type Tally } from '../explore/seeds/tally.ts';
 import type { ClaimTally, SeedRange } from '../reports/sample.ts';
 import { createSingleTaskJob, splitSeeds, takeShard, type Job, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';

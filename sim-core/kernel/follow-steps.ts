@@ -13,16 +13,16 @@
 import { START, later, ms } from '../base/time.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Rule } from '../network/rules.ts';
-import { giveDecisions, readDecisions } from './decisions.ts';
-import type { QueueEntry } from './event-queue.ts';
-import { exceededBound } from './emit.ts';
-import { canAccompanySteps, type Step, type Steps } from './interventions.ts';
-import { getActionName, perform, performWithOutcome, type PendingAction } from './perform.ts';
-import { runWokenThreads } from './reactor.ts';
-import { recordSystem } from './record-state.ts';
+import { giveDecisions, readDecisions } from './world/decisions.ts';
+import type { QueueEntry } from './schedule/event-queue.ts';
+import { exceededBound } from './world/emit.ts';
+import { canAccompanySteps, type Step, type Steps } from './schedule/interventions.ts';
+import { getActionName, perform, performWithOutcome, type PendingAction } from './world/perform.ts';
+import { runWokenThreads } from './world/reactor.ts';
+import { recordSystem } from './world/record-state.ts';
 import { awaitsEarlierTimer } from './saved/timer-order.ts';
-import { injectFault } from './inject-fault.ts';
-import type { Bounds, FollowedSteps, TakenStep, World, WorldSpec } from './world.ts';
+import { injectFault } from './world/inject-fault.ts';
+import type { Bounds, FollowedSteps, TakenStep, World, WorldSpec } from './world/world.ts';
 
 /** Delay between the previous step and a fault that has no explicit time. */
 const FAULT_DELAY = ms(1);

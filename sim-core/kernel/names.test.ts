@@ -1,10 +1,10 @@
 /** Tests of valid and invalid names for messages, nodes, parts, timers and fields. */
 import { describe, expect, it } from 'vitest';
 import { runTiny } from '../testing/tiny.ts';
-import { call, defineMachine, send, update } from './machine.ts';
-import type { Payload } from './effects.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from './part.ts';
-import { referenceStepper } from './stepper.ts';
+import { call, defineMachine, send, update } from './parts/machine.ts';
+import type { Payload } from './parts/effects.ts';
+import { defineNode, definePart, type NodeSpec, type Part } from './parts/part.ts';
+import { referenceStepper } from './parts/stepper.ts';
 
 const SOON = { low: 1, high: 1 };
 

@@ -12,8 +12,8 @@ import {
   reply,
   send,
   update,
-} from './machine.ts';
-import { defineNode, definePart } from './part.ts';
+} from './parts/machine.ts';
+import { defineNode, definePart } from './parts/part.ts';
 
 type AnyInput = { readonly type: string };
 type EmptyContext = Record<never, never>;

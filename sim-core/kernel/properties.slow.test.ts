@@ -3,19 +3,19 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keyedRng } from '../base/rng.ts';
+import { keyedRng } from '../base/random/rng.ts';
 import { canonical } from '../base/json.ts';
 import { byDepth } from '../testing/depth.ts';
 import { INSTANT, runTiny, type TinyWorld, type ObservedRun } from '../testing/tiny.ts';
 import { runTinyTwice } from '../testing/twice.ts';
-import { withDrift, monotonic, newClock, type Clock } from './clock.ts';
-import type { TraceEvent } from './event.ts';
-import type { Intervention } from './interventions.ts';
-import type { Scheduler } from './scheduler.ts';
-import { referenceStepper, standardStepper } from './stepper.ts';
+import { withDrift, monotonic, newClock, type Clock } from './world/clock.ts';
+import type { TraceEvent } from './events/event.ts';
+import type { Intervention } from './schedule/interventions.ts';
+import type { Scheduler } from './schedule/scheduler.ts';
+import { referenceStepper, standardStepper } from './parts/stepper.ts';
 import { anyEditedWorld, nodeFault, anyFaultyWorld } from './testing/random-worlds.ts';
 import { runWorld } from './run-world.ts';
-import { BOUNDS } from './world.ts';
+import { BOUNDS } from './world/world.ts';
 
 const options = { numRuns: byDepth(10, 25) };
 

@@ -3,24 +3,24 @@
  * scheduler chooses.
  */
 import { assert } from '../base/assert.ts';
-import type { Choices } from '../base/choices.ts';
+import type { Choices } from '../base/random/choices.ts';
 import { sortedByName } from '../base/names.ts';
 import { START, at, later } from '../base/time.ts';
 import { drawSwarm } from '../network/swarm.ts';
-import { replaceDraws } from './chosen-draws.ts';
-import { EventQueue, type QueueEntry } from './event-queue.ts';
+import { replaceDraws } from './schedule/chosen-draws.ts';
+import { EventQueue, type QueueEntry } from './schedule/event-queue.ts';
 import { withoutRandomFaults, followSteps } from './follow-steps.ts';
-import { closeOperations, draft, exceededBound, findNeededEvents, record } from './emit.ts';
-import type { Steps } from './interventions.ts';
-import { getActionName, perform, performWithOutcome, type PendingAction } from './perform.ts';
-import { newTransport } from './links.ts';
-import { newNode } from './nodes.ts';
-import { ACTION_CLASS, type Scheduler } from './scheduler.ts';
-import { needsPayloadText } from './recorder.ts';
-import { newRepeatDetector } from './repeats.ts';
-import { newFaultSchedule, scheduleScript, scheduleSwarmEnd } from './fault-schedule.ts';
-import { rebuildRules } from './inject-fault.ts';
-import type { Bounds, EndReason, NodeState, RunOutcome, World, WorldSpec } from './world.ts';
+import { closeOperations, draft, exceededBound, findNeededEvents, record } from './world/emit.ts';
+import type { Steps } from './schedule/interventions.ts';
+import { getActionName, perform, performWithOutcome, type PendingAction } from './world/perform.ts';
+import { newTransport } from './world/links.ts';
+import { newNode } from './world/nodes.ts';
+import { ACTION_CLASS, type Scheduler } from './schedule/scheduler.ts';
+import { needsPayloadText } from './events/recorder.ts';
+import { newRepeatDetector } from './world/repeats.ts';
+import { newFaultSchedule, scheduleScript, scheduleSwarmEnd } from './world/fault-schedule.ts';
+import { rebuildRules } from './world/inject-fault.ts';
+import type { Bounds, EndReason, NodeState, RunOutcome, World, WorldSpec } from './world/world.ts';
 
 /** Runs a world to its end. */
 export function runWorld(spec: WorldSpec): RunOutcome {

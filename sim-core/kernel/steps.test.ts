@@ -1,14 +1,14 @@
 /** Tests of steps that block, open an instance or are interrupted by a crash. */
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
-import { ratio, type Range } from '../base/integers.ts';
+import { ratio, type Range } from '../base/random/integers.ts';
 import { formatEvents, runTiny } from '../testing/tiny.ts';
-import { defineMachine, close, exit, fact, open, persist, update } from './machine.ts';
-import type { TraceEvent } from './event.ts';
-import type { Payload } from './effects.ts';
-import type { Fact } from './facts.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from './part.ts';
-import { at, when } from './script.ts';
+import { defineMachine, close, exit, fact, open, persist, update } from './parts/machine.ts';
+import type { TraceEvent } from './events/event.ts';
+import type { Payload } from './parts/effects.ts';
+import type { Fact } from './parts/facts.ts';
+import { defineNode, definePart, type NodeSpec, type Part } from './parts/part.ts';
+import { at, when } from './schedule/script.ts';
 import { crashAfter } from '../testing/crash-after.ts';
 import { crash, restart, type Fault } from '../network/faults.ts';
 import { voice, type OutsideMessage } from './testing/voice.ts';

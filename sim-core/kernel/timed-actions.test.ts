@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { crash, heal, isolate, pause, resume } from '../network/faults.ts';
 import type { LinkKind } from '../network/rules.ts';
 import { formatEvents, runTiny, type TinyWorld } from '../testing/tiny.ts';
-import type { CommandInput } from './command-spec.ts';
-import type { Intervention } from './interventions.ts';
-import { begin, defineMachine, send, when } from './machine.ts';
-import { defineNode, definePart } from './part.ts';
+import type { CommandInput } from './parts/command-spec.ts';
+import type { Intervention } from './schedule/interventions.ts';
+import { begin, defineMachine, send, when } from './parts/machine.ts';
+import { defineNode, definePart } from './parts/part.ts';
 
 const machine = defineMachine<
   Record<never, never>,

@@ -1,6 +1,6 @@
 /** A variant's bug: the claims that it is expected to violate, and whether a run shows that. */
-import { NO_ERRORS } from '../base/no-errors.ts';
-import type { Verdict } from '../checkers/claim.ts';
+import { NO_ERRORS } from '../conventions/no-errors.ts';
+import type { Verdict } from '../checkers/claims/claim.ts';
 import type { Lesson, Variant } from './lesson.ts';
 import { isObservationIn } from './observation.ts';
 

@@ -1,5 +1,5 @@
 /** Catalogue entries, which the library and `window.lightcone` return. Their fields are stable. */
-import type { ClaimInfo } from '../checkers/claim.ts';
+import type { ClaimInfo } from '../checkers/claims/claim.ts';
 import { toLessonSubject, toParameterCard, type LessonSubject } from './lesson.ts';
 import type { LessonCard, ParameterCard, Variant } from './lesson.ts';
 

@@ -2,7 +2,7 @@
  * Results of checking a lesson's expectations over many seeds, as plain data for the page and the
  * terminal.
  */
-import type { VerdictDetails } from '../checkers/claim.ts';
+import type { VerdictDetails } from '../checkers/claims/claim.ts';
 import type { Budgets } from './budgets.ts';
 import type { Coverage } from './coverage.ts';
 

@@ -8,11 +8,11 @@
  * - Each key of a timer has its own budget.
  * - `symmetric` is a guess. A group that proves to be asymmetric is dropped without a warning.
  */
-import { formatList } from '../base/format.ts';
-import type { Range } from '../base/integers.ts';
+import { formatList } from '../base/text/format.ts';
+import type { Range } from '../base/random/integers.ts';
 import type { NodeId } from '../base/names.ts';
-import type { Claim } from '../checkers/claim.ts';
-import type { StateTest } from '../checkers/predicate.ts';
+import type { Claim } from '../checkers/claims/claim.ts';
+import type { StateTest } from '../checkers/claims/predicate.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import type { Budgets } from './budgets.ts';
 import type { Cluster, MinimalModel } from './scenario.ts';

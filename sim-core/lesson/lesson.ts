@@ -2,11 +2,11 @@
  * Lesson metadata. This is plain data without state machines, so the gallery, the page and the
  * terminal can use it before anything runs.
  */
-import type { Assignment } from '../base/assignment.ts';
-import type { Ratio } from '../base/integers.ts';
-import type { ClaimInfo } from '../checkers/claim.ts';
-import type { MeasureInfo } from '../checkers/measure.ts';
-import type { Pattern } from '../kernel/pattern.ts';
+import type { Assignment } from '../conventions/assignment.ts';
+import type { Ratio } from '../base/random/integers.ts';
+import type { ClaimInfo } from '../checkers/claims/claim.ts';
+import type { MeasureInfo } from '../checkers/claims/measure.ts';
+import type { Pattern } from '../kernel/events/pattern.ts';
 import type { DiagramLabels, Guide } from '../trace/guide.ts';
 import type { HeldValue } from '../trace/value-intervals.ts';
 import type { FaultModel } from './fault-model.ts';

@@ -2,8 +2,8 @@
  * Observations: claims that report what happened in a run but guarantee nothing. For example, a
  * compare-and-swap works correctly whether or not it is rejected, so neither outcome is a failure.
  */
-import { CALLS_RETURN } from '../base/calls-return.ts';
-import type { ClaimKind, VerdictDetails } from '../checkers/claim.ts';
+import { CALLS_RETURN } from '../conventions/calls-return.ts';
+import type { ClaimKind, VerdictDetails } from '../checkers/claims/claim.ts';
 import type { Lesson, Variant } from './lesson.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Names in a user's protocol. Its author may type a variant or a claim as the file spells it. */
-import { printable } from '../base/quoted.ts';
+import { printable } from '../base/text/quoted.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { Lesson } from './lesson.ts';
 import type { Scenario } from './scenario.ts';

@@ -8,7 +8,7 @@
  */
 import { assert } from '../base/assert.ts';
 import type { Computation } from '../base/computation.ts';
-import type { Pattern } from '../kernel/pattern.ts';
+import type { Pattern } from '../kernel/events/pattern.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Coverage } from './coverage.ts';
 import type { RunHistory } from './run-history.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ENGINE_FORMAT } from '../base/engine-format.ts';
 import type { Lesson } from './lesson.ts';
 import { parseLink } from '../spec/schema.ts';
-import { nearest } from '../base/nearest.ts';
+import { nearest } from '../base/text/nearest.ts';
 import { compareReplay } from '../spec/replay.ts';
 import { resolveLink, resolveSpec } from './resolve.ts';
 

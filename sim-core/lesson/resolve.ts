@@ -2,17 +2,17 @@
  * Spec resolution. Fills in a lesson's defaults, and rejects unknown names and invalid values with
  * an error message that suggests a correction.
  */
-import { coerceInteger } from '../base/fields.ts';
-import { suggest } from '../base/nearest.ts';
-import { formatList } from '../base/format.ts';
+import { coerceInteger } from '../base/text/fields.ts';
+import { suggest } from '../base/text/nearest.ts';
+import { formatList } from '../base/text/format.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
-import { isModelId } from './model-id.ts';
+import { isModelId } from '../spec/model-id.ts';
 import type { Link, ParsedLink } from '../spec/link.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { pickEnd, type RunSpec, type Settings, type PartialSpec } from '../spec/spec.ts';
 import { validateText } from '../spec/typed-text.ts';
-import { quoted } from '../base/quoted.ts';
+import { quoted } from '../base/text/quoted.ts';
 
 /** A link that has been validated against its lesson. */
 export interface ResolvedLink {

@@ -1,12 +1,12 @@
 /**
  * Run history for lesson questions: all events in order, with queries to find those of interest.
  */
-import { getFields } from '../base/fields.ts';
+import { getFields } from '../base/text/fields.ts';
 import { formatMargin } from '../base/time.ts';
-import type { Verdict } from '../checkers/claim.ts';
-import type { Measurement } from '../checkers/measure.ts';
-import { matchesFields, createMatcher, type Pattern } from '../kernel/pattern.ts';
-import type { Recorder } from '../kernel/recorder.ts';
+import type { Verdict } from '../checkers/claims/claim.ts';
+import type { Measurement } from '../checkers/claims/measure.ts';
+import { matchesFields, createMatcher, type Pattern } from '../kernel/events/pattern.ts';
+import type { Recorder } from '../kernel/events/recorder.ts';
 import type { SystemView, TraceEvent } from '../trace/event.ts';
 import type { Parameters } from './scenario.ts';
 

@@ -1,17 +1,17 @@
 /** Scenario: a lesson together with the state machines that are needed to run it. */
-import type { Trends } from '../base/courses.ts';
-import type { DownLimit } from '../base/down-limits.ts';
-import type { Range } from '../base/integers.ts';
+import type { Trends } from '../conventions/courses.ts';
+import type { DownLimit } from '../conventions/down-limits.ts';
+import type { Range } from '../base/random/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import { ok, type Problem, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
-import type { Claim, Verdict } from '../checkers/claim.ts';
-import type { Measure } from '../checkers/measure.ts';
-import type { NodeSpec } from '../kernel/part.ts';
-import type { Recorder } from '../kernel/recorder.ts';
-import type { FaultDrawer, ScriptedFault } from '../kernel/script.ts';
-import type { Stepper } from '../kernel/stepper.ts';
-import type { Bounds, WorldSpec } from '../kernel/world.ts';
+import type { Claim, Verdict } from '../checkers/claims/claim.ts';
+import type { Measure } from '../checkers/claims/measure.ts';
+import type { NodeSpec } from '../kernel/parts/part.ts';
+import type { Recorder } from '../kernel/events/recorder.ts';
+import type { FaultDrawer, ScriptedFault } from '../kernel/schedule/script.ts';
+import type { Stepper } from '../kernel/parts/stepper.ts';
+import type { Bounds, WorldSpec } from '../kernel/world/world.ts';
 import type { Network } from '../network/rules.ts';
 import type { NodeView, TraceEvent } from '../trace/event.ts';
 import type { Guide } from '../trace/guide.ts';
@@ -176,7 +176,7 @@ export interface MinimalModel extends Cluster {
 
 /**
  * Drops the claims that only a search of the model checks. Links to the model's runs never list
- * them, so their counterexamples are runs of the full cluster (`explore/search-protocol.ts`).
+ * them, so their counterexamples are runs of the full cluster (`explore/exhaustive/search-protocol.ts`).
  */
 export function withoutRestClaims(model: MinimalModel): MinimalModel {
   const claims = model.claims.filter((claim) => !isRestClaim(claim));

@@ -3,8 +3,8 @@
  * lessons.
  */
 import type { Lesson } from './lesson.ts';
-import { suggest } from '../base/nearest.ts';
-import { quoted } from '../base/quoted.ts';
+import { suggest } from '../base/text/nearest.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { findLesson } from './resolve.ts';
 

@@ -2,14 +2,14 @@
  * Story matching. Locates the event of each story beat, using one pass over the run's events and
  * then its verdicts.
  */
-import { getFields } from '../base/fields.ts';
-import type { Verdict } from '../checkers/claim.ts';
+import { getFields } from '../base/text/fields.ts';
+import type { Verdict } from '../checkers/claims/claim.ts';
 import {
   createMatcher,
   matchesFields,
   type Pattern,
   type PatternMatcher,
-} from '../kernel/pattern.ts';
+} from '../kernel/events/pattern.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Beat, FieldComparison } from './lesson.ts';
 

@@ -1,10 +1,10 @@
 /** The faults that one variant tolerates, derived from its system's fault model. */
-import type { ClaimInfo } from '../checkers/claim.ts';
+import type { ClaimInfo } from '../checkers/claims/claim.ts';
 import type { Family } from './family.ts';
 import { FAULT_KINDS, type FaultKind } from '../network/fault-kinds.ts';
 import { toAssumptionInfo, type Assumption, type FaultModel } from './fault-model.ts';
 import type { Lesson, Variant } from './lesson.ts';
-import { NO_ERRORS } from '../base/no-errors.ts';
+import { NO_ERRORS } from '../conventions/no-errors.ts';
 
 /** A variant's fault model, as the page and `list --json` show it. */
 export interface Tolerance extends Pick<FaultModel, 'isAvailable'> {

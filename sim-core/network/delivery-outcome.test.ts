@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Choices } from '../base/choices.ts';
-import { ratio } from '../base/integers.ts';
-import { keyedRng } from '../base/rng.ts';
+import type { Choices } from '../base/random/choices.ts';
+import { ratio } from '../base/random/integers.ts';
+import { keyedRng } from '../base/random/rng.ts';
 import { ms } from '../base/time.ts';
 import {
   drawOffset,

@@ -3,9 +3,9 @@
  * would arrive, so a partition that starts in the meantime still stops it.
  */
 import { unreachable } from '../base/assert.ts';
-import type { Choices } from '../base/choices.ts';
-import { exponential } from '../base/exponential.ts';
-import { uniformBetween, isDrawHit, type Ratio } from '../base/integers.ts';
+import type { Choices } from '../base/random/choices.ts';
+import { exponential } from '../base/random/exponential.ts';
+import { uniformBetween, isDrawHit, type Ratio } from '../base/random/integers.ts';
 import { ms, type Micros } from '../base/time.ts';
 import type { LinkBehaviour } from './link-behaviour.ts';
 import type { NetworkIntervention } from './interventions.ts';

@@ -1,6 +1,6 @@
 /** Text descriptions of network rules. */
 import { unreachable } from '../base/assert.ts';
-import type { Range, Ratio } from '../base/integers.ts';
+import type { Range, Ratio } from '../base/random/integers.ts';
 import { formatTime } from '../base/time.ts';
 import type { LinkFilter, Latency, Rule } from './rules.ts';
 

@@ -4,7 +4,7 @@
  * temporarily. A fault comes from a scenario's script or a spec's interventions. Each has a
  * descriptor in `trace/faults/descriptors.ts`.
  */
-import type { Range } from '../base/integers.ts';
+import type { Range } from '../base/random/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 import type { LinkFilter, Rule } from './rules.ts';

@@ -1,5 +1,5 @@
 /** Link behaviour: the rules that apply to a link, resolved once instead of per message. */
-import type { Range } from '../base/integers.ts';
+import type { Range } from '../base/random/integers.ts';
 import type { Micros } from '../base/time.ts';
 import { matchesLink, type LinkFilter, type Latency, type LinkKind, type Rule } from './rules.ts';
 

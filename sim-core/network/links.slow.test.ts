@@ -1,16 +1,16 @@
 /** Tests of links in running worlds: delivery outcomes over time, and ordering. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ratio } from '../base/integers.ts';
+import { ratio } from '../base/random/integers.ts';
 import { compareNames } from '../base/names.ts';
 import { ms } from '../base/time.ts';
-import { defineMachine, send } from '../kernel/machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../kernel/part.ts';
-import type { TraceEvent } from '../kernel/event.ts';
+import { defineMachine, send } from '../kernel/parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../kernel/parts/part.ts';
+import type { TraceEvent } from '../kernel/events/event.ts';
 import { anyNetwork, anyGossip } from '../testing/gossip.ts';
 import { formatEvents, runTiny, type ObservedRun } from '../testing/tiny.ts';
 import { runTinyTwice } from '../testing/twice.ts';
-import { at } from '../kernel/script.ts';
+import { at } from '../kernel/schedule/script.ts';
 import { heal, oneWay, partition } from './faults.ts';
 import type { MessageIntervention } from './interventions.ts';
 import type { Network, Rule } from './rules.ts';

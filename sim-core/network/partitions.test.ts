@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keyedRng } from '../base/rng.ts';
+import { keyedRng } from '../base/random/rng.ts';
 import { shuffleNodes } from './random-order.ts';
 import { drawPartition } from './random-partition.ts';
 import { heal, isolate, oneWay, partition } from './faults.ts';

@@ -2,7 +2,7 @@
  * Random node order. Names are sorted by one keyed draw each. The input order therefore does not
  * matter, and adding or removing a name does not reorder the others.
  */
-import type { Choices } from '../base/choices.ts';
+import type { Choices } from '../base/random/choices.ts';
 import { compareNames, type NodeId } from '../base/names.ts';
 
 /** The RNG domain, key and counter of a draw. */

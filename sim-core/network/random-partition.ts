@@ -2,8 +2,8 @@
  * Random partitions. The members are drawn when the partition starts, as the n-th draw of a key.
  */
 import { unreachable } from '../base/assert.ts';
-import type { Choices } from '../base/choices.ts';
-import { uniformBelow, majoritySize } from '../base/integers.ts';
+import type { Choices } from '../base/random/choices.ts';
+import { uniformBelow, majoritySize } from '../base/random/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import { shuffleNodes } from './random-order.ts';
 import type { RandomPartition, Partition } from './partitions.ts';

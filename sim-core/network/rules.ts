@@ -2,7 +2,7 @@
  * Network rules as data, so that they can be displayed, saved in a link and replayed. Probabilities
  * are ratios and times are integer microseconds.
  */
-import type { Range, Ratio } from '../base/integers.ts';
+import type { Range, Ratio } from '../base/random/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 

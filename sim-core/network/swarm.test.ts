@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ratio } from '../base/integers.ts';
-import { MAX_SEED, keyedRng } from '../base/rng.ts';
+import { ratio } from '../base/random/integers.ts';
+import { MAX_SEED, keyedRng } from '../base/random/rng.ts';
 import { seconds } from '../base/time.ts';
 import type { Fault } from './faults.ts';
 import { SWARM_KINDS, drawSwarm, type Swarm, type SwarmKind } from './swarm.ts';

@@ -6,9 +6,15 @@
  * The VOPR's rates are per tick of an endless run. Our runs are short, so our rates are per run. An
  * enabled kind hits a node (or the network) up to about `MAX_FREQUENCY` times before `until`.
  */
-import type { Choices } from '../base/choices.ts';
-import { exponential } from '../base/exponential.ts';
-import { uniformBelow, uniformBetween, isDrawHit, ratio, type Ratio } from '../base/integers.ts';
+import type { Choices } from '../base/random/choices.ts';
+import { exponential } from '../base/random/exponential.ts';
+import {
+  uniformBelow,
+  uniformBetween,
+  isDrawHit,
+  ratio,
+  type Ratio,
+} from '../base/random/integers.ts';
 import { compareNames, type NodeId } from '../base/names.ts';
 import { ms, type Micros } from '../base/time.ts';
 import { drawPartition } from './random-partition.ts';

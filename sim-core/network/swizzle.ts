@@ -6,7 +6,7 @@
  *     B  ────────┤     ├────────────      unclogged in the order B, C, A
  *     C  ─────┤           ├─────────
  */
-import type { Choices } from '../base/choices.ts';
+import type { Choices } from '../base/random/choices.ts';
 import type { Micros } from '../base/time.ts';
 import { shuffleNodes } from './random-order.ts';
 import type { Fault } from './faults.ts';

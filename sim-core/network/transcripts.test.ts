@@ -1,11 +1,11 @@
 /** Golden transcripts, one for each network rule, fault and intervention. */
 import { expect, it } from 'vitest';
-import { ratio } from '../base/integers.ts';
+import { ratio } from '../base/random/integers.ts';
 import { ms } from '../base/time.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import { at } from '../kernel/script.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
+import { at } from '../kernel/schedule/script.ts';
 import { runTiny, type TinyWorld } from '../testing/tiny.ts';
-import { transcript } from '../trace/transcript.ts';
+import { transcript } from '../trace/words/transcript.ts';
 import { crash, heal, isolate, oneWay, partition, pause, restart, resume } from './faults.ts';
 import type { Fault } from './faults.ts';
 import type { LinkKind, Rule } from './rules.ts';

@@ -3,8 +3,8 @@
  * report that comes from a sandbox. Parsing drops unknown fields.
  */
 import * as z from 'zod/mini';
-import { VERDICT_CODES } from '../checkers/claim.ts';
-import type { Step } from '../kernel/interventions.ts';
+import { VERDICT_CODES } from '../checkers/claims/claim.ts';
+import type { Step } from '../kernel/schedule/interventions.ts';
 import type { Budgets } from '../lesson/budgets.ts';
 import { parseInterventions, specSchema } from '../spec/schema.ts';
 import type { RunSpec } from '../spec/spec.ts';

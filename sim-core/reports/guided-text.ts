@@ -1,8 +1,8 @@
 /** The wording of a guided search's extent, for the terminal and the page. */
-import { count, formatList, formatNumber } from '../base/format.ts';
+import { count, formatList, formatNumber } from '../base/text/format.ts';
 import type { Budgets } from '../lesson/budgets.ts';
 import type { GuidedExtent } from '../lesson/check-row.ts';
-import { formatBudgetedTimer } from '../lesson/describe-budgets.ts';
+import { formatBudgetedTimer } from '../lesson/words/describe-budgets.ts';
 
 /** "6,000,000 steps in 4 searches, with runs of up to 60 steps" */
 export function describeExtent({ searches, steps, depth }: GuidedExtent): string {

@@ -1,6 +1,6 @@
 /** Options and results of a liveness search, as plain data, and their wording. */
 import * as z from 'zod/mini';
-import { count, formatNumber } from '../base/format.ts';
+import { count, formatNumber } from '../base/text/format.ts';
 import {
   budgetsSchema,
   flag,

@@ -1,13 +1,13 @@
 /** Options and results of model checking and shrinking, and their wording. */
 import * as z from 'zod/mini';
-import { count, formatList, formatNumber } from '../base/format.ts';
-import type { Step } from '../kernel/interventions.ts';
+import { count, formatList, formatNumber } from '../base/text/format.ts';
+import type { Step } from '../kernel/schedule/interventions.ts';
 import type { ClaimSearch } from '../lesson/check-row.ts';
 import { OMISSION_CODES, type Omission } from '../lesson/coverage.ts';
-import { describeBudgets } from '../lesson/describe-budgets.ts';
+import { describeBudgets } from '../lesson/words/describe-budgets.ts';
 import type { PublishedSearch } from '../lesson/published.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
-import { isPlainStart } from '../run/steps.ts';
+import { isPlainStart } from '../spec/steps.ts';
 import type { TimedExample } from '../lesson/timed-run.ts';
 import { specSchema } from '../spec/schema.ts';
 import {

@@ -1,5 +1,5 @@
 /** What a check of a user's protocol has left unchecked, and the rule of `check --strict`. */
-import { CALLS_RETURN } from '../base/calls-return.ts';
+import { CALLS_RETURN } from '../conventions/calls-return.ts';
 import type { CheckRow, Unchecked } from '../lesson/check-row.ts';
 
 export const STRICT_NEEDS_PROTOCOL = 'Only the check of your own protocol can be strict.';

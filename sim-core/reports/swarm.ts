@@ -1,7 +1,7 @@
 /** Options and results of a swarm, and the wording of each claim's result. */
 import * as z from 'zod/mini';
-import { count, formatList, formatNumber } from '../base/format.ts';
-import { NEEDS_TIME } from '../checkers/memory.ts';
+import { count, formatList, formatNumber } from '../base/text/format.ts';
+import { NEEDS_TIME } from '../checkers/claims/memory.ts';
 import { isMessage, type Budgets } from '../lesson/budgets.ts';
 import type { Omission } from '../lesson/coverage.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
@@ -25,7 +25,7 @@ import {
   describeBudgets,
   describeModelBudgets,
   describeDisabledMessages,
-} from '../lesson/describe-budgets.ts';
+} from '../lesson/words/describe-budgets.ts';
 
 export const swarmOptionsSchema = z.object({
   /** Selects the searches. */

@@ -3,21 +3,21 @@
  * paused for good can do no more, and neither can a worker that is cut off from its coordinator.
  * A violated claim is therefore judged again on the same run, with those nodes shown as crashed.
  */
-import { formatList } from '../base/format.ts';
+import { formatList } from '../base/text/format.ts';
 import { canonical } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
-import { holds, type Claim, type Monitor, type Verdict } from '../checkers/claim.ts';
-import { isJudgedAtEnd } from '../checkers/memory.ts';
-import { isHoldReason, isLeftOpen, type TraceEvent } from '../kernel/event.ts';
-import type { Recorder } from '../kernel/recorder.ts';
-import type { SystemView } from '../kernel/system-view.ts';
+import { holds, type Claim, type Monitor, type Verdict } from '../checkers/claims/claim.ts';
+import { isJudgedAtEnd } from '../checkers/claims/memory.ts';
+import { isHoldReason, isLeftOpen, type TraceEvent } from '../kernel/events/event.ts';
+import type { Recorder } from '../kernel/events/recorder.ts';
+import type { SystemView } from '../kernel/events/system-view.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { Reachability } from '../trace/faults/reachability.ts';
 import { isRepair, listDueFaults, listEffectiveEdits } from './early-end.ts';
-import { findSteps } from './steps.ts';
+import { findSteps } from '../spec/steps.ts';
 
 interface JudgedRun {
   readonly spec: RunSpec;

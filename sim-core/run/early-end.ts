@@ -3,10 +3,10 @@
  * may leave no time to recover. Such a run is continued, to tell a late recovery from a stall.
  */
 import { formatRoundedTime, ms, type Micros } from '../base/time.ts';
-import { unknown, type Verdict } from '../checkers/claim.ts';
-import { isJudgedAtEnd } from '../checkers/memory.ts';
+import { unknown, type Verdict } from '../checkers/claims/claim.ts';
+import { isJudgedAtEnd } from '../checkers/claims/memory.ts';
 import { isBound } from '../kernel/run-world.ts';
-import type { EndReason } from '../kernel/world.ts';
+import type { EndReason } from '../kernel/world/world.ts';
 import { isLiveId } from '../lesson/live.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';

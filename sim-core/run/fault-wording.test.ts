@@ -5,7 +5,7 @@ import { sampleRun, script } from '../testing/fault-samples.ts';
 import { gossips } from '../testing/gossip.ts';
 import { runTiny } from '../testing/tiny.ts';
 import { FAULTS, readFault } from '../trace/faults/descriptors.ts';
-import { describeSteps } from './describe-steps.ts';
+import { describeSteps } from './steps/describe-steps.ts';
 import { tellFault } from './live/captions/tell-faults.ts';
 import { describeFaultEvent } from './story/fault-sentences.ts';
 

@@ -2,9 +2,9 @@
  * Fixed parameters, as `--param` gives them to a search. A protocol's model otherwise has the
  * `explore` values, so a fixed value counts even if it is the default.
  */
-import { coerceInteger } from '../base/fields.ts';
+import { coerceInteger } from '../base/text/fields.ts';
 import { ok, type Result } from '../base/result.ts';
-import { isModelId } from '../lesson/model-id.ts';
+import { isModelId } from '../spec/model-id.ts';
 import { resolveSpec } from '../lesson/resolve.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { Settings } from '../spec/spec.ts';

@@ -1,6 +1,6 @@
 /** The intervention `noFaults`, which turns off the faults that a lesson or a protocol declares. */
 import { withoutRandomRules } from '../kernel/follow-steps.ts';
-import type { NodeSpec } from '../kernel/part.ts';
+import type { NodeSpec } from '../kernel/parts/part.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention } from '../spec/spec.ts';
 

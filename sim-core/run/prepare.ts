@@ -3,7 +3,7 @@
  * the cluster.
  */
 import { ok, err, type Result } from '../base/result.ts';
-import { checkInterventions, checkScript } from '../lesson/check-script.ts';
+import { checkInterventions, checkScript } from './check-script.ts';
 import { findLesson, resolveSpec } from '../lesson/resolve.ts';
 import { buildCluster, getFixedParameters, getModelOfRun, getParameters, getTexts } from './run.ts';
 import {
@@ -16,7 +16,7 @@ import type { PartialSpec } from '../spec/schema.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { applyNoFaults } from './own-faults.ts';
 import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
-import { findSteps } from './steps.ts';
+import { findSteps } from '../spec/steps.ts';
 
 export interface PreparedRun {
   readonly scenario: Scenario;

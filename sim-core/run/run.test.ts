@@ -1,11 +1,11 @@
 /** End-to-end tests of running a spec. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_SEED } from '../base/rng.ts';
+import { MAX_SEED } from '../base/random/rng.ts';
 import { ms } from '../base/time.ts';
-import { holds, violated, type Claim } from '../checkers/claim.ts';
-import { referenceStepper } from '../kernel/stepper.ts';
-import type { Intervention } from '../kernel/interventions.ts';
+import { holds, violated, type Claim } from '../checkers/claims/claim.ts';
+import { referenceStepper } from '../kernel/parts/stepper.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
 import { anyNetwork, gossips } from '../testing/gossip.ts';
 import { openTrace } from '../trace/trace.ts';
 import { prepareRun } from './prepare.ts';

@@ -3,32 +3,32 @@
  * the claims and optionally records a trace.
  */
 import { assert } from '../base/assert.ts';
-import type { Choices } from '../base/choices.ts';
-import { borrowRealm } from '../base/realm.ts';
-import { keyedRng } from '../base/rng.ts';
+import type { Choices } from '../base/random/choices.ts';
+import { borrowRealm } from '../conventions/realm.ts';
+import { keyedRng } from '../base/random/rng.ts';
 import { formatRoundedTime, formatTime, type Instant } from '../base/time.ts';
-import { createGauges, type Measurement } from '../checkers/measure.ts';
+import { createGauges, type Measurement } from '../checkers/claims/measure.ts';
 import {
   createMonitors,
   unknown,
   violated,
   type HistoryModel,
   type Verdict,
-} from '../checkers/claim.ts';
-import { isViolationFinal } from '../checkers/memory.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import type { Scheduler } from '../kernel/scheduler.ts';
-import { matchNames } from '../kernel/match-names.ts';
-import { combineRecorders, type Recorder } from '../kernel/recorder.ts';
-import { standardStepper, type Stepper } from '../kernel/stepper.ts';
+} from '../checkers/claims/claim.ts';
+import { isViolationFinal } from '../checkers/claims/memory.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
+import type { Scheduler } from '../kernel/schedule/scheduler.ts';
+import { matchNames } from '../kernel/schedule/match-names.ts';
+import { combineRecorders, type Recorder } from '../kernel/events/recorder.ts';
+import { standardStepper, type Stepper } from '../kernel/parts/stepper.ts';
 import { isBound, runWorld } from '../kernel/run-world.ts';
-import { BOUNDS } from '../kernel/world.ts';
-import type { Bounds, EndReason, FollowedSteps, RunOutcome } from '../kernel/world.ts';
-import type { World, WorldSpec } from '../kernel/world.ts';
+import { BOUNDS } from '../kernel/world/world.ts';
+import type { Bounds, EndReason, FollowedSteps, RunOutcome } from '../kernel/world/world.ts';
+import type { World, WorldSpec } from '../kernel/world/world.ts';
 import { getEndMargin, type ClaimRead, type NodeInfo, type TraceData } from '../trace/columns.ts';
-import { recordFingerprint } from '../trace/fingerprint.ts';
-import { nodeInfo } from '../trace/record.ts';
-import { recordRun } from '../trace/record-run.ts';
+import { recordFingerprint } from '../trace/recorder/fingerprint.ts';
+import { nodeInfo } from '../trace/recorder/record.ts';
+import { recordRun } from '../trace/recorder/record-run.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
 import { getLivenessModel, withoutRestClaims, type OpenEndedRun } from '../lesson/scenario.ts';
 import { hasOldRules } from '../spec/protocol-link.ts';
@@ -36,9 +36,9 @@ import type { RunSpec } from '../spec/spec.ts';
 import { excuseAbsentNodes } from './absent-nodes.ts';
 import { excuseEarlyEnd } from './early-end.ts';
 import { addLassoVerdicts } from './lasso/judge-lasso.ts';
-import { markPending } from './live/pending.ts';
+import { markPending } from './pending.ts';
 import { applyNoFaults } from './own-faults.ts';
-import { findSteps, withSteps } from './steps.ts';
+import { findSteps, withSteps } from '../spec/steps.ts';
 import { failOnUndoneChange } from './undone-change.ts';
 
 export interface RunOptions {

@@ -2,12 +2,12 @@
  * Stale edits: edits in a released link that a correction has made impossible. They are skipped so
  * that the link still opens. Edits that the old release would also have rejected remain errors.
  */
-import { findInvalidEdit, type RunNodes } from '../lesson/check-script.ts';
+import { findInvalidEdit, type RunNodes } from './check-script.ts';
 import { CLUSTER_CORRECTIONS } from '../lesson/corrections/clusters.ts';
 import { filterCorrections } from '../lesson/corrections/releases.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
-import { describeIntervention } from '../lesson/describe-fault.ts';
+import { describeIntervention } from '../lesson/words/describe-fault.ts';
 
 export interface SkippedEdit {
   readonly intervention: Intervention;

@@ -3,9 +3,9 @@
  * each step, so that run is not the one that the code means. Finding such a step takes a second
  * copy of the code, which is too slow for runs in bulk.
  */
-import { NO_ERRORS } from '../base/no-errors.ts';
+import { NO_ERRORS } from '../conventions/no-errors.ts';
 import { getDetails } from '../base/result.ts';
-import { violated, type Verdict } from '../checkers/claim.ts';
+import { violated, type Verdict } from '../checkers/claims/claim.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 
 /** Takes the run, and lets such a step violate `no-errors`. */

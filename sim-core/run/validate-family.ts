@@ -2,7 +2,7 @@
  * Family validation. Reports each mistake in a manifest or lesson with its file and the offending
  * name.
  */
-import { suggest } from '../base/nearest.ts';
+import { suggest } from '../base/text/nearest.ts';
 import type { StateTableSpec } from '../trace/guide.ts';
 import type { Family } from '../lesson/family.ts';
 import type { Goal, Lesson, OutcomeTable, Parameter, Variant } from '../lesson/lesson.ts';

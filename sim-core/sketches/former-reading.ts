@@ -2,11 +2,11 @@
  * Sketches as 0.4.0 read them. That release gave one column to a wide or invisible character, and
  * told two spellings of an accent apart. Its answers still count for the students who gave them.
  */
-import { formatAnswer, listCells, type AnswerKey } from './answer-key.ts';
+import { formatAnswer, listCells, type AnswerKey } from './notation/answer-key.ts';
 import type { Ruler } from './history/columns.ts';
-import { isPlainText } from './link.ts';
+import { isPlainText } from './notation/link.ts';
 import { readSpelled } from './read.ts';
-import type { Sketch } from './sketch.ts';
+import type { Sketch } from './notation/sketch.ts';
 import { solveSketch } from './solve.ts';
 
 export const FORMERLY_MISREAD =

@@ -3,10 +3,10 @@
  * Each generator therefore chooses the kind first, and samples until an instance has it.
  */
 import { generateDiagram } from './diagram/generate.ts';
-import { createDice, type Level } from './dice.ts';
+import { createDice, type Level } from './notation/dice.ts';
 import { generateHistory } from './history/generate.ts';
 import { generateLogs } from './logs/generate.ts';
-import type { SketchKind } from './sketch.ts';
+import type { SketchKind } from './notation/sketch.ts';
 
 export interface Draw {
   readonly kind: SketchKind;

@@ -1,6 +1,6 @@
 /** Marking of a student's replies to a sketch. Each cell is worth one point. */
-import { formatAnswer, listCells } from './answer-key.ts';
-import type { Answer, AnswerKey, Cell } from './answer-key.ts';
+import { formatAnswer, listCells } from './notation/answer-key.ts';
+import type { Answer, AnswerKey, Cell } from './notation/answer-key.ts';
 
 /** The text that the student typed or chose, or the members of a set that the student ticked. */
 export type Reply = string | readonly string[];

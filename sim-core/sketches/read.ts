@@ -4,10 +4,10 @@ import type { Ruler } from './history/columns.ts';
 import { isHistory } from './history/detect.ts';
 import { readHistory } from './history/read.ts';
 import { isLogs, readLogs } from './logs/read.ts';
-import { isPlainText } from './link.ts';
-import type { Spelling } from './plain-line.ts';
-import { accept, reject, splitRows, type SketchResult } from './rows.ts';
-import type { Sketch } from './sketch.ts';
+import { isPlainText } from './notation/link.ts';
+import type { Spelling } from './notation/plain-line.ts';
+import { accept, reject, splitRows, type SketchResult } from './notation/rows.ts';
+import type { Sketch } from './notation/sketch.ts';
 
 export function readSketch(text: string): SketchResult<Sketch> {
   const read = readSpelled(text, 'visible');

@@ -1,7 +1,7 @@
 /** Sketches with characters outside ASCII, as they are typed now and as 0.4.0 stored them. */
 import { describe, expect, test } from 'vitest';
-import { formatAnswer, listCells } from './answer-key.ts';
-import { readSketchLink, stampReading, writeSketchLink } from './link.ts';
+import { formatAnswer, listCells } from './notation/answer-key.ts';
+import { readSketchLink, stampReading, writeSketchLink } from './notation/link.ts';
 import { markReplies } from './mark.ts';
 import { solveText } from './solve-text.ts';
 

@@ -1,11 +1,11 @@
 /** The answers of a sketch's text, as the page and courses give them. */
-import type { AnswerKey } from './answer-key.ts';
+import type { AnswerKey } from './notation/answer-key.ts';
 import { findFormerKey } from './former-reading.ts';
 import { findDoubt } from './history/find-doubt.ts';
-import type { ReadingStamp } from './link.ts';
+import type { ReadingStamp } from './notation/link.ts';
 import { readSketch } from './read.ts';
-import { accept, type SketchResult } from './rows.ts';
-import type { Sketch } from './sketch.ts';
+import { accept, type SketchResult } from './notation/rows.ts';
+import type { Sketch } from './notation/sketch.ts';
 import { solveSketch } from './solve.ts';
 
 export interface SolvedSketch {

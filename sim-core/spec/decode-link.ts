@@ -2,9 +2,9 @@
  * Link decoding, also of links that email and chat programs have encoded again or extended. Links
  * are untrusted, so read them with `parseLink` in `schema.ts`, which adds the bounds of each field.
  */
-import { quoted } from '../base/quoted.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import type { Intervention } from '../kernel/interventions.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
 import {
   EXPLORE_SECTIONS,
   getMaxLinkLength,

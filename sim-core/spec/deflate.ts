@@ -3,7 +3,7 @@
  * and abandoned as soon as the output exceeds the limit.
  */
 import { Inflate, deflateSync } from 'fflate';
-import { concatenate } from '../base/bytes.ts';
+import { concatenate } from '../base/text/bytes.ts';
 
 /**
  * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 265 kB.

@@ -3,7 +3,7 @@
  * types are defined in `network/`.
  */
 import * as z from 'zod/mini';
-import { MAX_ARGUMENTS } from '../kernel/command-spec.ts';
+import { MAX_ARGUMENTS } from '../kernel/parts/command-spec.ts';
 import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
 import type { RandomPartition, Partition } from '../network/partitions.ts';

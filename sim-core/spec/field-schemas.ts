@@ -3,10 +3,10 @@
  * message. The `what` parameter names the field and begins the message.
  */
 import * as z from 'zod/mini';
-import { lowerFirst } from '../base/format.ts';
-import type { Range } from '../base/integers.ts';
-import { suggest } from '../base/nearest.ts';
-import { quoted } from '../base/quoted.ts';
+import { lowerFirst } from '../base/text/format.ts';
+import type { Range } from '../base/random/integers.ts';
+import { suggest } from '../base/text/nearest.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { err, ok } from '../base/result.ts';
 import { MAX_RUN_TIME, type Micros } from '../base/time.ts';
 

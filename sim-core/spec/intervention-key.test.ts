@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toNotApplied } from '../lesson/describe-fault.ts';
+import { toNotApplied } from '../lesson/words/describe-fault.ts';
 import { isNotApplied } from './intervention-key.ts';
 
 it('tells apart two edits that have the same description', () => {

@@ -4,12 +4,16 @@
  */
 import * as z from 'zod/mini';
 import { canonical, type Json } from '../base/json.ts';
-import { suggest } from '../base/nearest.ts';
-import { quoted } from '../base/quoted.ts';
-import type { EffectBoundary } from '../kernel/script.ts';
-import { EVENT_KINDS } from '../kernel/event.ts';
-import { canAccompanySteps, type Intervention, type Step } from '../kernel/interventions.ts';
-import type { Pattern } from '../kernel/pattern.ts';
+import { suggest } from '../base/text/nearest.ts';
+import { quoted } from '../base/text/quoted.ts';
+import type { EffectBoundary } from '../kernel/schedule/script.ts';
+import { EVENT_KINDS } from '../kernel/events/event.ts';
+import {
+  canAccompanySteps,
+  type Intervention,
+  type Step,
+} from '../kernel/schedule/interventions.ts';
+import type { Pattern } from '../kernel/events/pattern.ts';
 import type { FlightEdit } from '../network/interventions.ts';
 import { SWARM_KINDS } from '../network/swarm.ts';
 import {

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Intervention } from '../kernel/interventions.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
 import { crash, heal, partition, restart } from '../network/faults.ts';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { anyText } from '../testing/any-text.ts';

@@ -13,7 +13,7 @@
 import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
-import type { Intervention } from '../kernel/interventions.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
 import { packInterventions } from './pack-interventions.ts';
 import { PARAMETER, type RunSpec, type PartialSpec } from './spec.ts';
 import { CURRENT_STAMP, packStamp, type Stamp } from './stamp.ts';

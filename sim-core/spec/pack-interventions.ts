@@ -7,12 +7,12 @@
  *
  * The leading number is the format. Format 1 had only rows. Other formats are rejected.
  */
-import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
+import { decodeBase64url, encodeBase64url } from '../base/text/base64url.ts';
 import { canonical, type Json } from '../base/json.ts';
 import { err, type Result } from '../base/result.ts';
-import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import { quoted } from '../base/quoted.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/text/utf8.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { deflate, inflate } from './deflate.ts';
 
 export const MAX_INTERVENTIONS = 500;

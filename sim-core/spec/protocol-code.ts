@@ -2,9 +2,9 @@
  * A protocol's source as one field of a link or run file: the version of the format, a dot, and the
  * deflated source in base64url. The version decides the rules by which the source runs.
  */
-import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
+import { decodeBase64url, encodeBase64url } from '../base/text/base64url.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/text/utf8.ts';
 import { deflate, inflate } from './deflate.ts';
 import { CODE_VERSION, hasOldRules, MAX_BUNDLE_LENGTH } from './protocol-link.ts';
 import { findSizeError, FIRST_RULES, MAX_BUNDLE_BYTES, splitSource } from './protocol-source.ts';

@@ -9,8 +9,8 @@ import {
   describeUnknownField,
   findMisspeltField,
   type Fields,
-} from '../base/fields.ts';
-import { readJson } from '../base/json-text.ts';
+} from '../base/text/fields.ts';
+import { readJson } from '../base/text/json-text.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { repairFor } from './lenient.ts';
 import { writeLink, type Link, type ParsedLink } from './link.ts';

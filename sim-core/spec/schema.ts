@@ -3,11 +3,11 @@
  * message, and only the first error is reported.
  */
 import * as z from 'zod/mini';
-import { MAX_SEED } from '../base/rng.ts';
-import { quoted } from '../base/quoted.ts';
+import { MAX_SEED } from '../base/random/rng.ts';
+import { quoted } from '../base/text/quoted.ts';
 import type { Result } from '../base/result.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import type { ScriptedFault } from '../kernel/script.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
+import type { ScriptedFault } from '../kernel/schedule/script.ts';
 import { parseWith, sequenceNumber, micros, oneOf, text, integer, word } from './field-schemas.ts';
 import { interventions, scripted } from './intervention-schema.ts';
 import { DAMAGED_CODE, PACKED_CODE } from './protocol-code.ts';
@@ -17,7 +17,7 @@ import { decodeLink } from './decode-link.ts';
 import type { LinkView, ParsedLink } from './link.ts';
 import { removeIndents } from './repair-link.ts';
 
-export { quoted } from '../base/quoted.ts';
+export { quoted } from '../base/text/quoted.ts';
 export { PARAMETER, type PartialSpec } from './spec.ts';
 
 const MAX_PARAMETERS = 32;

@@ -3,7 +3,7 @@
  * interventions.
  */
 import { MAX_RUN_TIME, type Micros } from '../base/time.ts';
-import type { Intervention } from '../kernel/interventions.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
 
 export interface RunSpec {
   readonly scenario: string;
@@ -49,8 +49,14 @@ export type Settings = { readonly [name: string]: number | string };
 /**
  * Types used in specs and scripts, re-exported for code that does not import the kernel or network.
  */
-export type { Draw } from '../kernel/interventions.ts';
-export type { Intervention, Step, Steps, TimedAction, TimerName } from '../kernel/interventions.ts';
+export type { Draw } from '../kernel/schedule/interventions.ts';
+export type {
+  Intervention,
+  Step,
+  Steps,
+  TimedAction,
+  TimerName,
+} from '../kernel/schedule/interventions.ts';
 export type { Command, Fault, FaultOfType } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';
 export type { LinkFilter, LinkKind, Rule } from '../network/rules.ts';

@@ -2,7 +2,7 @@
  * Student answers, as plain data. They are stored on the device, submitted as a file or link, and
  * graded again by the teacher's `lightcone grade`.
  */
-import type { ReadingStamp } from '../sketches/link.ts';
+import type { ReadingStamp } from '../sketches/notation/link.ts';
 import type { Replies } from '../sketches/mark.ts';
 import type { Settings } from '../spec/spec.ts';
 import type { Attempt } from './challenge.ts';

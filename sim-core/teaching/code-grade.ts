@@ -1,5 +1,5 @@
 /** The grade of a student's code, as plain data, and its wording. */
-import { count, formatList } from '../base/format.ts';
+import { count, formatList } from '../base/text/format.ts';
 
 export interface CodeGrade {
   /** `unread` means that the checks gave no answer, so a person has to mark the code. */

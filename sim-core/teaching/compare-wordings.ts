@@ -2,7 +2,7 @@
  * Comparison of a choice's wordings. It is strict, because the choices of one question often
  * differ in only a number, a sign, a node's name or a prefix.
  */
-import { distance } from '../base/nearest.ts';
+import { distance } from '../base/text/nearest.ts';
 
 /** True if two texts differ only in spelling, capitals, spaces or punctuation. */
 export function isRespelt(before: string, after: string): boolean {

@@ -4,7 +4,7 @@
  */
 import { ok, err, type Result } from '../base/result.ts';
 import { formatTime } from '../base/time.ts';
-import type { Verdict } from '../checkers/claim.ts';
+import type { Verdict } from '../checkers/claims/claim.ts';
 import type { Beat } from '../lesson/lesson.ts';
 import { writeLink } from '../spec/link.ts';
 import { parseLink } from '../spec/schema.ts';
@@ -13,7 +13,7 @@ import { prepareRun, type PreparedRun } from '../run/prepare.ts';
 import { getExceededBound, runCluster } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { watchStory } from '../lesson/story.ts';
-import { describeNotApplied } from '../lesson/describe-fault.ts';
+import { describeNotApplied } from '../lesson/words/describe-fault.ts';
 import type { Attempt, Challenge, ChallengeCard, AttemptResult, PlayMode } from './challenge.ts';
 import { toPlayerActions, type PlayerAction } from './player-actions.ts';
 import { gradeUnsolved, gradeSolved } from './grade.ts';

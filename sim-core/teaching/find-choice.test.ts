@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findMisspeltField } from '../base/fields.ts';
+import { findMisspeltField } from '../base/text/fields.ts';
 import type { ProtocolAnswer } from './answer.ts';
 import { getChoiceIds, listOffered, type Choices } from './choices.ts';
 import { carryIds, findChoice, toLessonAnswer } from './find-choice.ts';

@@ -2,11 +2,11 @@
  * Grading of a rule that a player has built. The rule is first tested with many seeds. If they all
  * pass, its interleavings are enumerated, because some incorrect rules pass every seed.
  */
-import { count } from '../base/format.ts';
-import type { Verdict } from '../checkers/claim.ts';
-import { checkInterleavings } from '../explore/check-interleavings.ts';
-import { memoizeStepper } from '../kernel/memoized-stepper.ts';
-import { standardStepper } from '../kernel/stepper.ts';
+import { count } from '../base/text/format.ts';
+import type { Verdict } from '../checkers/claims/claim.ts';
+import { checkInterleavings } from '../explore/exhaustive/check-interleavings.ts';
+import { memoizeStepper } from '../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../kernel/parts/stepper.ts';
 import { buildCluster, runCluster } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { Settings } from '../spec/spec.ts';

@@ -3,8 +3,8 @@
  * against the challenge before anything runs.
  */
 import * as z from 'zod/mini';
-import { suggest } from '../base/nearest.ts';
-import { quoted } from '../base/quoted.ts';
+import { suggest } from '../base/text/nearest.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { MAX_LINK_LENGTH } from '../spec/link-fields.ts';
 import { ANSWER_FLAGS, type ChallengeAnswer } from './answer.ts';

@@ -6,9 +6,9 @@
  * corrected course changes a mark. A student could edit that text, so each one that differs from
  * the course's is reported. An answer from 0.4.0 also counts if it is right by that release's key.
  */
-import { formatAnswer, formatSet } from '../sketches/answer-key.ts';
+import { formatAnswer, formatSet } from '../sketches/notation/answer-key.ts';
 import { findFormerKey } from '../sketches/former-reading.ts';
-import type { ReadingStamp } from '../sketches/link.ts';
+import type { ReadingStamp } from '../sketches/notation/link.ts';
 import { markByEither, markReplies, type MarkedCell, type MarkedSketch } from '../sketches/mark.ts';
 import type { SketchAnswer } from './answer.ts';
 import type { SketchStep } from './pack.ts';

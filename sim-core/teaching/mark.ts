@@ -3,12 +3,12 @@
  * be correct. A class answers questions about the same few runs, so the runs are cached.
  */
 import { canonical } from '../base/json.ts';
-import { quoted } from '../base/quoted.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { findQuestion } from '../explore/outcome-rates.ts';
+import { findQuestion } from '../explore/seeds/outcome-rates.ts';
 import { writeLink } from '../spec/link.ts';
 import { isCorrectAnswer, listCorrectChoices, type PosedQuestion } from '../lesson/question.ts';
-import { asPrediction } from '../run/pose-question.ts';
+import { asPrediction } from '../run/display/pose-question.ts';
 import { resolveSpec } from '../lesson/resolve.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';

@@ -5,9 +5,9 @@
  * The reader is in `read-pack.ts`, which the page loads only when a pack is opened.
  */
 import { isLiveId } from '../lesson/live.ts';
-import { isModelId } from '../lesson/model-id.ts';
+import { isModelId } from '../spec/model-id.ts';
 import type { Draw } from '../sketches/generate.ts';
-import type { ReadingStamp } from '../sketches/link.ts';
+import type { ReadingStamp } from '../sketches/notation/link.ts';
 import { writeExploreFields, writeLink, type ExploreFields, type LinkView } from '../spec/link.ts';
 import { pickEnd, type PartialSpec } from '../spec/spec.ts';
 import { unpackStamp } from '../spec/stamp.ts';

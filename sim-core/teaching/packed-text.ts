@@ -2,9 +2,9 @@
  * Packing of a small file into a link: the format number `1.`, followed by the text deflated and
  * base64url-encoded.
  */
-import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
+import { decodeBase64url, encodeBase64url } from '../base/text/base64url.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/text/utf8.ts';
 import { deflate, inflate } from '../spec/deflate.ts';
 import { trimPunctuation } from '../spec/repair-link.ts';
 

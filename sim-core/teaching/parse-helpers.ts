@@ -10,11 +10,11 @@ import {
   describeUnknownField,
   findMisspeltField,
   type Fields,
-} from '../base/fields.ts';
-import { readJson } from '../base/json-text.ts';
+} from '../base/text/fields.ts';
+import { readJson } from '../base/text/json-text.ts';
 import type { Json } from '../base/json.ts';
-import { count } from '../base/format.ts';
-import { quoted } from '../base/quoted.ts';
+import { count } from '../base/text/format.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { parseWith } from '../spec/field-schemas.ts';
 

@@ -2,11 +2,11 @@
  * Player actions: edits to a run, grouped as the player sees them. Stopping a node for a while is
  * one action but two interventions.
  */
-import { formatAlternatives } from '../base/format.ts';
+import { formatAlternatives } from '../base/text/format.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
 import type { Fault, Intervention } from '../spec/spec.ts';
-import { stateIntervention } from '../lesson/describe-fault.ts';
+import { stateIntervention } from '../lesson/words/describe-fault.ts';
 import type { ToolId } from './challenge.ts';
 
 export interface PlayerAction {

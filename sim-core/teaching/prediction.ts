@@ -4,8 +4,8 @@
  */
 import { assert } from '../base/assert.ts';
 import { ok, err } from '../base/result.ts';
-import { checkInterleavings } from '../explore/check-interleavings.ts';
-import { createSeedPlayer } from '../explore/outcome-rates.ts';
+import { checkInterleavings } from '../explore/exhaustive/check-interleavings.ts';
+import { createSeedPlayer } from '../explore/seeds/outcome-rates.ts';
 import type { RunHistory } from '../lesson/run-history.ts';
 import { findScenario } from '../run/prepare.ts';
 import { resolveSpec } from '../lesson/resolve.ts';

@@ -3,12 +3,12 @@
  * throwing.
  */
 import * as z from 'zod/mini';
-import { isObject, type Fields } from '../base/fields.ts';
+import { isObject, type Fields } from '../base/text/fields.ts';
 import type { Json } from '../base/json.ts';
-import { MAX_SEED } from '../base/rng.ts';
-import { quoted } from '../base/quoted.ts';
+import { MAX_SEED } from '../base/random/rng.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { MAX_SKETCH_LENGTH } from '../sketches/rows.ts';
+import { MAX_SKETCH_LENGTH } from '../sketches/notation/rows.ts';
 import { listOf, oneOf, text, integer, word } from '../spec/field-schemas.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { parseSpec } from '../spec/schema.ts';

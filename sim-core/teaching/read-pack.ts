@@ -1,8 +1,8 @@
 /** Parser for course packs. Packs are untrusted, so it returns an error instead of throwing. */
 import * as z from 'zod/mini';
-import { coerceInteger, isObject, type Fields } from '../base/fields.ts';
+import { coerceInteger, isObject, type Fields } from '../base/text/fields.ts';
 import type { Json } from '../base/json.ts';
-import { quoted } from '../base/quoted.ts';
+import { quoted } from '../base/text/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { listOf, parseWith, text, integer, word } from '../spec/field-schemas.ts';
 import { EXPLORE_SECTIONS, isReserved } from '../spec/link-fields.ts';

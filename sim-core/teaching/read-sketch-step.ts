@@ -1,13 +1,13 @@
 /** Parser for the fields of a course step with sketches. It does not read the sketches' texts. */
 import * as z from 'zod/mini';
-import { isObject, type Fields } from '../base/fields.ts';
-import { count } from '../base/format.ts';
-import { MAX_SEED } from '../base/rng.ts';
+import { isObject, type Fields } from '../base/text/fields.ts';
+import { count } from '../base/text/format.ts';
+import { MAX_SEED } from '../base/random/rng.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import { LEVELS } from '../sketches/dice.ts';
-import { READING, type ReadingStamp } from '../sketches/link.ts';
-import { MAX_SKETCH_LENGTH } from '../sketches/rows.ts';
-import { SKETCH_KINDS } from '../sketches/sketch.ts';
+import { LEVELS } from '../sketches/notation/dice.ts';
+import { READING, type ReadingStamp } from '../sketches/notation/link.ts';
+import { MAX_SKETCH_LENGTH } from '../sketches/notation/rows.ts';
+import { SKETCH_KINDS } from '../sketches/notation/sketch.ts';
 import { integer, listOf, oneOf } from '../spec/field-schemas.ts';
 import { MAX_SET_SIZE, type SketchSet } from './pack.ts';
 import { freeText, parseFields, type Notices } from './parse-helpers.ts';

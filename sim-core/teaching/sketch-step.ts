@@ -2,10 +2,10 @@
  * Course steps with sketches: their titles, texts and links. The list of courses loads this file,
  * so it imports no reader and no generator. `sketch-texts.ts` has those.
  */
-import { LEVEL_NAMES } from '../sketches/dice.ts';
-import { writeSketchLink, type SketchLink } from '../sketches/link.ts';
-import { splitRows } from '../sketches/rows.ts';
-import type { SketchKind } from '../sketches/sketch.ts';
+import { LEVEL_NAMES } from '../sketches/notation/dice.ts';
+import { writeSketchLink, type SketchLink } from '../sketches/notation/link.ts';
+import { splitRows } from '../sketches/notation/rows.ts';
+import type { SketchKind } from '../sketches/notation/sketch.ts';
 import { fullName, MAX_LENGTHS, type Pack, type SketchStep } from './pack.ts';
 
 export const SET_TITLES: Readonly<Record<SketchKind, string>> = {

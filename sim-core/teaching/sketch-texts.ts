@@ -1,8 +1,8 @@
 /** The texts of a course's sketches: generation of a set, and the check that each can be asked. */
-import { MAX_SEED } from '../base/rng.ts';
+import { MAX_SEED } from '../base/random/rng.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { generateSketch } from '../sketches/generate.ts';
-import type { ReadingStamp } from '../sketches/link.ts';
+import type { ReadingStamp } from '../sketches/notation/link.ts';
 import { markReplies } from '../sketches/mark.ts';
 import { readSketch } from '../sketches/read.ts';
 import { solveText, type SolvedSketch } from '../sketches/solve-text.ts';

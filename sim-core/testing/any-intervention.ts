@@ -1,10 +1,10 @@
 /** Arbitrary interventions of every kind, for property tests of links and lists. */
 import * as fc from 'fast-check';
-import type { Range, Ratio } from '../base/integers.ts';
-import type { Intervention, TimerName } from '../kernel/interventions.ts';
-import type { Pattern } from '../kernel/pattern.ts';
-import type { TriggeredFault } from '../kernel/script.ts';
-import { EVENT_KINDS } from '../kernel/event.ts';
+import type { Range, Ratio } from '../base/random/integers.ts';
+import type { Intervention, TimerName } from '../kernel/schedule/interventions.ts';
+import type { Pattern } from '../kernel/events/pattern.ts';
+import type { TriggeredFault } from '../kernel/schedule/script.ts';
+import { EVENT_KINDS } from '../kernel/events/event.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
 import { SWARM_KINDS } from '../network/swarm.ts';

@@ -3,7 +3,7 @@
  * A chapter has comments, one command and, after `----`, the output of that command.
  */
 import { ms, seconds, type Micros } from '../base/time.ts';
-import type { TraceEvent } from '../kernel/event.ts';
+import type { TraceEvent } from '../kernel/events/event.ts';
 import type { Network, Rule } from '../network/rules.ts';
 import type { Trace } from '../trace/trace.ts';
 import { parseFaults, parseInterventions } from './story-faults.ts';

@@ -1,6 +1,6 @@
 /** Builds the fault that crashes a node between two effects of a step. */
 import type { NodeId } from '../base/names.ts';
-import type { CrashAfter } from '../kernel/script.ts';
+import type { CrashAfter } from '../kernel/schedule/script.ts';
 
 export function crashAfter(
   node: NodeId,

@@ -1,10 +1,10 @@
 /** Tests of a doubt: it makes a verdict unknown, its remedies settle it, and exports keep it. */
 import { describe, expect, it } from 'vitest';
-import { ASSUMPTIONS } from '../checkers/assumptions.ts';
-import { toPageWording } from '../checkers/remedies.ts';
-import { exportRecording } from '../formats/exports/export.ts';
+import { ASSUMPTIONS } from '../checkers/claims/assumptions.ts';
+import { toPageWording } from '../checkers/claims/remedies.ts';
+import { exportRecording } from '../formats/export.ts';
 import type { ImportOptions } from '../formats/imports/source.ts';
-import { convert, judge, unwrap, type Files } from './history-texts.ts';
+import { convert, judge, unwrap, type Files } from './histories/history-texts.ts';
 
 /** The outcome under each assumption, or under the given value of an option. */
 type Remedies = Readonly<Record<string, string | readonly [unknown, string]>>;

@@ -4,7 +4,7 @@
  * nested.
  */
 import * as fc from 'fast-check';
-import { isObject } from '../base/fields.ts';
+import { isObject } from '../base/text/fields.ts';
 import type { Json } from '../base/json.ts';
 
 export interface EditedData {

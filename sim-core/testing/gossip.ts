@@ -9,8 +9,8 @@
  *                                   +---------------------------+
  */
 import * as fc from 'fast-check';
-import { ratio } from '../base/integers.ts';
-import { MAX_SEED } from '../base/rng.ts';
+import { ratio } from '../base/random/integers.ts';
+import { MAX_SEED } from '../base/random/rng.ts';
 import {
   begin,
   broadcast,
@@ -24,10 +24,10 @@ import {
   send,
   update,
   when,
-} from '../kernel/machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../kernel/part.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import type { TimedFault } from '../kernel/script.ts';
+} from '../kernel/parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../kernel/parts/part.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
+import type { TimedFault } from '../kernel/schedule/script.ts';
 import type { Network, Rule } from '../network/rules.ts';
 import type { TinyWorld } from './tiny.ts';
 

@@ -7,8 +7,8 @@
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../base/assert.ts';
 import { canonical, type LooseJson } from '../base/json.ts';
-import type { PartInput } from '../kernel/part.ts';
-import { standardStepper, type Input, type Stepper } from '../kernel/stepper.ts';
+import type { PartInput } from '../kernel/parts/part.ts';
+import { standardStepper, type Input, type Stepper } from '../kernel/parts/stepper.ts';
 import { buildCluster, runCluster } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';

@@ -1,13 +1,13 @@
 /** Checks, on real runs, the assumptions that the model checker makes about a claim's memory. */
 import { canonical } from '../base/json.ts';
-import type { Claim, Judgement, Monitor } from '../checkers/claim.ts';
+import type { Claim, Judgement, Monitor } from '../checkers/claims/claim.ts';
 import {
   isObserved,
   replayClaim,
   normalizeEvent,
   type ClaimMemory,
   type ReplayResult,
-} from '../checkers/memory.ts';
+} from '../checkers/claims/memory.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
 /** Maximum number of observed events per run that are checked one by one. */

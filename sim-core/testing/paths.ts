@@ -4,26 +4,26 @@
  * also compare model checker states with a real run.
  */
 import { canonical } from '../base/json.ts';
-import { keyedRng } from '../base/rng.ts';
-import { getLimits } from '../explore/limits.ts';
+import { keyedRng } from '../base/random/rng.ts';
+import { getLimits } from '../explore/states/limits.ts';
 import { isModelCheckable } from '../explore/states/findings.ts';
 import { replayPath } from '../explore/states/replay-path.ts';
 import { identifyAction, type Move } from '../explore/states/moves.ts';
 import { newRow, type Row } from '../explore/states/rows.ts';
 import { createMoveList, StateSpace } from '../explore/states/space.ts';
-import { listLinks, listInFlight } from '../kernel/links.ts';
+import { listLinks, listInFlight } from '../kernel/world/links.ts';
 import {
   ACTION_CLASS,
   type SchedulerChoice,
   type Scheduler,
   type PendingEntry,
-} from '../kernel/scheduler.ts';
-import { enumerateInterleavings } from '../kernel/enumerate-interleavings.ts';
-import { memoizeStepper } from '../kernel/memoized-stepper.ts';
+} from '../kernel/schedule/scheduler.ts';
+import { enumerateInterleavings } from '../kernel/schedule/enumerate-interleavings.ts';
+import { memoizeStepper } from '../kernel/parts/memoized-stepper.ts';
 import { describeSearchedNode } from '../kernel/saved/timer-order.ts';
 import { getOwner } from '../kernel/saved/node.ts';
 import { describeEnvironment, isEnvironmentAction } from '../kernel/saved/environment.ts';
-import { standardStepper } from '../kernel/stepper.ts';
+import { standardStepper } from '../kernel/parts/stepper.ts';
 import { NO_FAULTS, type Budgets } from '../lesson/budgets.ts';
 import { runCluster } from '../run/run.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';

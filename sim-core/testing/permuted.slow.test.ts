@@ -1,9 +1,9 @@
 /** Declaration order must not affect a run, and the permutations detect code that depends on it. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defineMachine, send } from '../kernel/machine.ts';
-import { defineNode, definePart } from '../kernel/part.ts';
-import { standardStepper } from '../kernel/stepper.ts';
+import { defineMachine, send } from '../kernel/parts/machine.ts';
+import { defineNode, definePart } from '../kernel/parts/part.ts';
+import { standardStepper } from '../kernel/parts/stepper.ts';
 import { anyEditedWorld } from '../kernel/testing/random-worlds.ts';
 import { anyGossip } from './gossip.ts';
 import { permuteList, permuteNodes, withPermutedKeys } from './permuted.ts';

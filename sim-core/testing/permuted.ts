@@ -2,9 +2,9 @@
  * Permutations of a world: the order of its nodes, of their parts, and of the keys of every object
  * that a state machine receives or returns. None of these orders may affect a run.
  */
-import { defineNode, type NodeSpec } from '../kernel/part.ts';
-import type { Effect } from '../kernel/effects.ts';
-import type { StepResult, Stepper } from '../kernel/stepper.ts';
+import { defineNode, type NodeSpec } from '../kernel/parts/part.ts';
+import type { Effect } from '../kernel/parts/effects.ts';
+import type { StepResult, Stepper } from '../kernel/parts/stepper.ts';
 
 /** @param rotation selects the permutation, where 0 reverses the list */
 export function permuteList<T>(items: readonly T[], rotation: number): T[] {

@@ -1,6 +1,6 @@
 /** Ping-pong: two nodes send one ball back and forth, for a simple run of any length. */
-import { defineMachine, fact, note, reply, send, update, when } from '../kernel/machine.ts';
-import { defineNode, definePart } from '../kernel/part.ts';
+import { defineMachine, fact, note, reply, send, update, when } from '../kernel/parts/machine.ts';
+import { defineNode, definePart } from '../kernel/parts/part.ts';
 import type { Rule } from '../network/rules.ts';
 import type { TinyWorld } from './tiny.ts';
 

@@ -1,5 +1,5 @@
 /** Comparison of the model checker with its reference search, which memoizes no step. */
-import { searchStates } from '../explore/states/search.ts';
+import { searchStates } from '../explore/exhaustive/search.ts';
 import type { SearchOptions } from '../reports/search.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
 

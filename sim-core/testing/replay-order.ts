@@ -1,6 +1,6 @@
 /** A scheduler that replays the given choices and then ends the run. */
 import { assert } from '../base/assert.ts';
-import type { Scheduler, ScheduledChoice } from '../kernel/scheduler.ts';
+import type { Scheduler, ScheduledChoice } from '../kernel/schedule/scheduler.ts';
 
 /** Throws if a choice names an entry that is not pending. */
 export function replayOrder(choices: readonly ScheduledChoice[]): Scheduler {

@@ -10,8 +10,8 @@
  *     delay 5 S1>S2 RequestVote 1
  */
 import { ms, type Micros } from '../base/time.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import { at, type ScriptedFault } from '../kernel/script.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
+import { at, type ScriptedFault } from '../kernel/schedule/script.ts';
 import { crash, heal, partition, pause, restart, resume, type Fault } from '../network/faults.ts';
 
 export function parseFaults(command: string, from: Micros): ScriptedFault[] {

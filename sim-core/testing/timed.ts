@@ -1,9 +1,9 @@
 /** A client program that makes calls at fixed times, regardless of the results. */
 import type { Micros } from '../base/time.ts';
-import { call, defineMachine, note, when } from '../kernel/machine.ts';
-import type { PartCall } from '../kernel/effects.ts';
-import { definePart, type Part } from '../kernel/part.ts';
-import type { Input } from '../kernel/stepper.ts';
+import { call, defineMachine, note, when } from '../kernel/parts/machine.ts';
+import type { PartCall } from '../kernel/parts/effects.ts';
+import { definePart, type Part } from '../kernel/parts/part.ts';
+import type { Input } from '../kernel/parts/stepper.ts';
 
 export interface TimedCall {
   readonly at: Micros;

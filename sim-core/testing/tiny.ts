@@ -2,24 +2,24 @@
  * Test harness that runs a tiny world with every recorder. Most engine tests start here. It also
  * keeps plain lists of what happened, so that tests can compare them with the trace.
  */
-import type { Choices } from '../base/choices.ts';
-import type { Range } from '../base/integers.ts';
+import type { Choices } from '../base/random/choices.ts';
+import type { Range } from '../base/random/integers.ts';
 import type { Micros } from '../base/time.ts';
-import { keyedRng } from '../base/rng.ts';
+import { keyedRng } from '../base/random/rng.ts';
 import { canonical, type Json } from '../base/json.ts';
-import type { TraceEvent } from '../kernel/event.ts';
-import { freezeStepper, freezeRecorder } from '../kernel/frozen.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import type { Scheduler } from '../kernel/scheduler.ts';
-import type { NodeSpec } from '../kernel/part.ts';
-import type { ScriptedFault } from '../kernel/script.ts';
-import { combineRecorders, type NodeReading, type Recorder } from '../kernel/recorder.ts';
-import { standardStepper, type Stepper } from '../kernel/stepper.ts';
+import type { TraceEvent } from '../kernel/events/event.ts';
+import { freezeStepper, freezeRecorder } from '../kernel/events/frozen.ts';
+import type { Intervention } from '../kernel/schedule/interventions.ts';
+import type { Scheduler } from '../kernel/schedule/scheduler.ts';
+import type { NodeSpec } from '../kernel/parts/part.ts';
+import type { ScriptedFault } from '../kernel/schedule/script.ts';
+import { combineRecorders, type NodeReading, type Recorder } from '../kernel/events/recorder.ts';
+import { standardStepper, type Stepper } from '../kernel/parts/stepper.ts';
 import { runWorld } from '../kernel/run-world.ts';
-import { BOUNDS, type Bounds, type RunOutcome } from '../kernel/world.ts';
+import { BOUNDS, type Bounds, type RunOutcome } from '../kernel/world/world.ts';
 import type { Network } from '../network/rules.ts';
-import { recordFingerprint, type HashCheckpoint } from '../trace/fingerprint.ts';
-import { nodeInfo, recordTrace } from '../trace/record.ts';
+import { recordFingerprint, type HashCheckpoint } from '../trace/recorder/fingerprint.ts';
+import { nodeInfo, recordTrace } from '../trace/recorder/record.ts';
 import { openTrace, type Trace } from '../trace/trace.ts';
 
 export interface TinyWorld {

@@ -3,8 +3,8 @@
  * through these functions, so every such test also checks determinism.
  */
 import { expect } from 'vitest';
-import { freezeStepper } from '../kernel/frozen.ts';
-import { standardStepper } from '../kernel/stepper.ts';
+import { freezeStepper } from '../kernel/events/frozen.ts';
+import { standardStepper } from '../kernel/parts/stepper.ts';
 import { run, type RunOptions, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';

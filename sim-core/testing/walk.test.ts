@@ -1,7 +1,7 @@
 /** A walk detects a stepper that is occasionally wrong, and reports the step. */
 import { expect, it } from 'vitest';
 import { assign, createMachine } from 'xstate';
-import { standardStepper, type StepResult, type Stepper } from '../kernel/stepper.ts';
+import { standardStepper, type StepResult, type Stepper } from '../kernel/parts/stepper.ts';
 import { gossips } from './gossip.ts';
 import { walk, type Walker } from './walk.ts';
 

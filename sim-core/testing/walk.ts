@@ -4,10 +4,10 @@
  * slow stepper's results are memoized by state and input.
  */
 import type { AnyStateMachine } from 'xstate';
-import { uniformBelow } from '../base/integers.ts';
+import { uniformBelow } from '../base/random/integers.ts';
 import { canonical, type LooseJson } from '../base/json.ts';
-import { keyedRng } from '../base/rng.ts';
-import type { PartInput } from '../kernel/part.ts';
+import { keyedRng } from '../base/random/rng.ts';
+import type { PartInput } from '../kernel/parts/part.ts';
 import {
   readState,
   referenceStepper,
@@ -16,7 +16,7 @@ import {
   type Input,
   type StepResult,
   type Stepper,
-} from '../kernel/stepper.ts';
+} from '../kernel/parts/stepper.ts';
 
 /** Returns an integer from 0 to `count` - 1. */
 export type Draw = (count: number) => number;

@@ -1,7 +1,7 @@
 /** Light cones, compared with a brute-force transitive closure of happens-before. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { at } from '../kernel/script.ts';
+import { at } from '../kernel/schedule/script.ts';
 import { crash } from '../network/faults.ts';
 import { anyGossip } from '../testing/gossip.ts';
 import { flight, pingPong } from '../testing/ping-pong.ts';

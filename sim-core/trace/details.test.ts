@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json, type LooseJson } from '../base/json.ts';
-import { EVENT_KINDS, type TraceEvent } from '../kernel/event.ts';
-import { toTraceEvent, buildTrace, type ScriptedEvent } from '../testing/scripted-trace.ts';
+import { EVENT_KINDS, type TraceEvent } from '../kernel/events/event.ts';
+import { toTraceEvent, buildTrace, type ScriptedEvent } from '../testing/events/scripted-trace.ts';
 
 const name = fc.constantFrom('', 'A', 'B', 'a b', 'é😀');
 const data = fc.oneof(

@@ -6,11 +6,11 @@
  *     displayed as         { key: 'car', value: 'sedan' }
  */
 import { errorName } from '../base/errno.ts';
-import { getOwn, isObject, type Fields } from '../base/fields.ts';
+import { getOwn, isObject, type Fields } from '../base/text/fields.ts';
 import { formatTime } from '../base/time.ts';
-import { formatTimer } from '../base/timer-names.ts';
+import { formatTimer } from '../conventions/timer-names.ts';
 import type { Json } from '../base/json.ts';
-import { isOwnKey } from '../base/packed.ts';
+import { isOwnKey } from '../conventions/packed.ts';
 import type { TraceEvent } from './event.ts';
 import type { Names, DisplayNames } from './guide.ts';
 

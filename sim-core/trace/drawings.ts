@@ -2,9 +2,9 @@
  * The reader of drawings. A fact from a recording or from the sandbox may have any fields, so every
  * view reads drawings through `readDrawing`.
  */
-import { getFields } from '../base/fields.ts';
+import { getFields } from '../base/text/fields.ts';
 import type { Json } from '../base/json.ts';
-import { VERTEX_STYLES, type Drawing } from '../kernel/drawing.ts';
+import { VERTEX_STYLES, type Drawing } from '../kernel/parts/drawing.ts';
 import type { TraceEvent } from './event.ts';
 
 export type { Drawing };

@@ -13,8 +13,8 @@ export {
   type EventKind,
   type Reason,
   type TraceEvent,
-} from '../kernel/event.ts';
-export type { OperationOutcome } from '../kernel/effects.ts';
-export type { MessageView, NodeView, SystemView } from '../kernel/system-view.ts';
-export type { Fact, FactName } from '../kernel/facts.ts';
-export type { EventKinds, Recorder, RecorderNeeds } from '../kernel/recorder.ts';
+} from '../kernel/events/event.ts';
+export type { OperationOutcome } from '../kernel/parts/effects.ts';
+export type { MessageView, NodeView, SystemView } from '../kernel/events/system-view.ts';
+export type { Fact, FactName } from '../kernel/parts/facts.ts';
+export type { EventKinds, Recorder, RecorderNeeds } from '../kernel/events/recorder.ts';

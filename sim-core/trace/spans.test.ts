@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { at } from '../kernel/script.ts';
+import { at } from '../kernel/schedule/script.ts';
 import { heal, partition } from '../network/faults.ts';
 import { anyGossip } from '../testing/gossip.ts';
 import { pingPong } from '../testing/ping-pong.ts';

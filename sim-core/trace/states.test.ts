@@ -10,9 +10,9 @@ import {
   buildTrace,
   type ScriptedState,
   type ScriptedEvent,
-} from '../testing/scripted-trace.ts';
+} from '../testing/events/scripted-trace.ts';
 import { getTraceSize } from './columns.ts';
-import { recordTrace } from './record.ts';
+import { recordTrace } from './recorder/record.ts';
 import { listMachineChanges } from './states.ts';
 import { openTrace, type Trace } from './trace.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceEvent } from '../kernel/event.ts';
-import { buildTrace, type ScriptedEvent } from '../testing/scripted-trace.ts';
+import type { TraceEvent } from '../kernel/events/event.ts';
+import { buildTrace, type ScriptedEvent } from '../testing/events/scripted-trace.ts';
 import { openMoments } from './moment.ts';
 import { computeSpans } from './spans.ts';
 

@@ -1,6 +1,6 @@
 /** Reader for the text table of a trace. */
 import { getUint } from '../base/checked.ts';
-import { decodeUtf8 } from '../base/utf8.ts';
+import { decodeUtf8 } from '../base/text/utf8.ts';
 import type { TextTable } from './columns.ts';
 import { boundedCache } from './bounded-cache.ts';
 

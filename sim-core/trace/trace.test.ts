@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type LooseJson } from '../base/json.ts';
-import type { TraceEvent } from '../kernel/event.ts';
-import { defineNode } from '../kernel/part.ts';
+import type { TraceEvent } from '../kernel/events/event.ts';
+import { defineNode } from '../kernel/parts/part.ts';
 import { anyGossip } from '../testing/gossip.ts';
 import { pingPong } from '../testing/ping-pong.ts';
 import { stateText, runTiny, type StateSnapshot, type ObservedRun } from '../testing/tiny.ts';

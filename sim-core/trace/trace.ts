@@ -1,6 +1,6 @@
 /** Trace reader. Gives random access to events and node states without replaying the run. */
 import { getUint } from '../base/checked.ts';
-import { getFields } from '../base/fields.ts';
+import { getFields } from '../base/text/fields.ts';
 import type { NodeId } from '../base/names.ts';
 import { parseLocation } from './locations.ts';
 import type { Instant } from '../base/time.ts';

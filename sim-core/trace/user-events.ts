@@ -1,8 +1,8 @@
 /** Phrases for the events of a user's protocol. They are in the present tense. */
-import { getFields, type Fields } from '../base/fields.ts';
-import { formatList } from '../base/format.ts';
+import { getFields, type Fields } from '../base/text/fields.ts';
+import { formatList } from '../base/text/format.ts';
 import type { Json } from '../base/json.ts';
-import { formatWithFields } from '../base/packed.ts';
+import { formatWithFields } from '../conventions/packed.ts';
 import type { TraceEvent } from './event.ts';
 
 /** The timers of a script. */

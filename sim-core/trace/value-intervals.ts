@@ -1,8 +1,8 @@
 /** Intervals during which a node held each value, such as `car = roadster`. */
-import { getFields } from '../base/fields.ts';
+import { getFields } from '../base/text/fields.ts';
 import type { Json } from '../base/json.ts';
-import { formatData, formatShortData, shorten } from '../base/packed.ts';
-import { matchesFields, type Pattern } from '../kernel/pattern.ts';
+import { formatData, formatShortData, shorten } from '../conventions/packed.ts';
+import { matchesFields, type Pattern } from '../kernel/events/pattern.ts';
 import { listMachineChanges, type MachineChange } from './states.ts';
 import type { TraceData } from './columns.ts';
 import type { TraceEvent } from './event.ts';

@@ -1,7 +1,7 @@
 /** Tests of the figure of a run of steps, from a user's protocol to the scene. */
 import { describe, expect, it } from 'vitest';
-import { withSteps } from '../../../sim-core/run/steps.ts';
-import { loadBody } from '../../../sim-core/testing/user-protocol.ts';
+import { withSteps } from '../../../sim-core/spec/steps.ts';
+import { loadBody } from '../../../sim-core/testing/authoring/user-protocol.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { computeLayout } from '../../timeline/layout.ts';
 import { layOutPlayhead } from '../../timeline/marks/playhead.ts';

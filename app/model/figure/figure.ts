@@ -1,6 +1,6 @@
 /** The figure of each open run. It is planned once, when it is first needed. */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
-import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
+import type { LocatedBeat } from '../../../sim-core/run/display/display-run.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { setStoryPlan } from '../axis/story.ts';

@@ -3,7 +3,7 @@
  * because the run often ends with the violation. In a run of steps, it follows the last step.
  */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
-import { shorten } from '../../../sim-core/base/packed.ts';
+import { shorten } from '../../../sim-core/conventions/packed.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Demand } from '../axis/elastic.ts';
 import { textWidth } from '../canvas/label-placer.ts';

@@ -1,5 +1,5 @@
 /** The line that says what is folded: "38 messages folded (2 lost): heartbeat, fetch". */
-import { countLarge } from '../../../sim-core/base/format.ts';
+import { countLarge } from '../../../sim-core/base/text/format.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { computeLabels, getLabelsOfMessage } from './message-labels.ts';
 import { getList, type Message } from './fold/exchanges.ts';

@@ -8,7 +8,7 @@ import { getLiteralLabels, getMessageLabels, isErrorReply } from '../text/labels
 import { listGuideLabels } from '../../../sim-core/trace/words/guide-labels.ts';
 import { explainErrorLabel } from '../../../sim-core/trace/words/errors.ts';
 import { formatWords } from '../../../sim-core/trace/words/values.ts';
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 
 export interface MessageLabels {
   /** From longest to shortest. */

@@ -2,7 +2,7 @@
  * The overview of a counterexample has no room for every change of every value. It names those that
  * explain the violation. The frames and the final values have the others.
  */
-import { isObject } from '../../../sim-core/base/fields.ts';
+import { isObject } from '../../../sim-core/base/text/fields.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { formatOwnValue } from '../../../sim-core/trace/value-intervals.ts';
 import type { ValueInterval } from '../trace-index/lane-values.ts';

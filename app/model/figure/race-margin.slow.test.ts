@@ -4,7 +4,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../../../scenarios/live-scenarios.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { formatMargin } from '../../../sim-core/base/time.ts';
-import { runForDisplay, type RunPayload } from '../../../sim-core/run/display-run.ts';
+import { runForDisplay, type RunPayload } from '../../../sim-core/run/display/display-run.ts';
 import { run as simulate } from '../../../sim-core/run/run.ts';
 import type { Intervention, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openRun, type OpenRun } from '../run/open-run.ts';

@@ -10,7 +10,7 @@
  *
  * If more than one message would have had to be slower, there is no margin.
  */
-import { readFact, type FactFields } from '../../../sim-core/checkers/stated.ts';
+import { readFact, type FactFields } from '../../../sim-core/checkers/claims/stated.ts';
 import type { FactName } from '../../../sim-core/trace/event.ts';
 import { isFaultEvent } from '../../../sim-core/trace/faults/event-kinds.ts';
 import type { Operation, Spans } from '../../../sim-core/trace/spans.ts';

@@ -1,5 +1,5 @@
 /** Numbered steps. The story, the diagram and Present all number a run's beats in this way. */
-import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
+import type { LocatedBeat } from '../../../sim-core/run/display/display-run.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { DisplayVerdict } from '../text/tone.ts';

@@ -9,7 +9,7 @@ import { getLaneValues } from '../trace-index/lane-values.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { getDrawings } from '../trace-index/drawings.ts';
 import { getResources } from '../trace-index/resources.ts';
-import { getOwn } from '../../../sim-core/base/fields.ts';
+import { getOwn } from '../../../sim-core/base/text/fields.ts';
 
 interface Content {
   readonly window: TimeView;

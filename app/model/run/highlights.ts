@@ -2,7 +2,7 @@
  * Diagram highlights: a verdict's witness, an order of operations that supports the verdict, and a
  * light cone.
  */
-import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/claims/evidence.ts';
 import {
   computeProcessCone,
   hasLightCone,

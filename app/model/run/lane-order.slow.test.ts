@@ -3,7 +3,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../../../scenarios/live-scenarios.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
-import { runForDisplay } from '../../../sim-core/run/display-run.ts';
+import { runForDisplay } from '../../../sim-core/run/display/display-run.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { defaultArrangement } from './arrangement.ts';

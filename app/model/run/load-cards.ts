@@ -2,7 +2,7 @@
 import { CARDS } from '../../../scenarios/cards.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
-import { isModelId } from '../../../sim-core/lesson/model-id.ts';
+import { isModelId } from '../../../sim-core/spec/model-id.ts';
 import { load } from '../../ui/page/loads.ts';
 
 const loadModels = load(() => import('../../../scenarios/models/model-cards.ts?data'));

@@ -1,6 +1,6 @@
 /** Recording import. Opens a recording from a file for viewing. */
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { isExercised } from '../../../sim-core/checkers/claim.ts';
+import { isExercised } from '../../../sim-core/checkers/claims/claim.ts';
 import type {
   RecordedVerdict,
   Recording as Recorded,

@@ -11,15 +11,15 @@ import {
   type ClaimInfo,
   type ConflictOutcome,
   type HistoryModel,
-} from '../../../sim-core/checkers/claim.ts';
+} from '../../../sim-core/checkers/claims/claim.ts';
 import type { Recording as Recorded } from '../../../sim-core/formats/exchange/recording/recording.ts';
-import type { Measurement } from '../../../sim-core/checkers/measure.ts';
+import type { Measurement } from '../../../sim-core/checkers/claims/measure.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
-import type { LocatedBeat, RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { LocatedBeat, RunPayload } from '../../../sim-core/run/display/display-run.ts';
 import type { NotApplied } from '../../../sim-core/spec/intervention-key.ts';
 import type { LinkKind, RunSpec } from '../../../sim-core/spec/spec.ts';
-import { findSteps } from '../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../sim-core/spec/steps.ts';
 import { openMoments, type MomentAt } from '../../../sim-core/trace/moment.ts';
 import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';

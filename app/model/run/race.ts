@@ -1,12 +1,12 @@
 /**
  * Race detection for lessons. Decides whether a run shows the behaviour that its lesson is about.
  */
-import type { ClaimInfo, Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo, Verdict } from '../../../sim-core/checkers/claims/claim.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
-import { isModelId } from '../../../sim-core/lesson/model-id.ts';
-import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
+import { isModelId } from '../../../sim-core/spec/model-id.ts';
+import type { LocatedBeat } from '../../../sim-core/run/display/display-run.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import type { OpenRun } from './open-run.ts';
 

@@ -7,7 +7,7 @@
  * A recording or a user's protocol may keep anything under the same names, and a disk has only some
  * of the fields. Reading therefore never fails: a missing or mistyped value becomes an empty one.
  */
-import { getFields, type Fields } from '../../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
 

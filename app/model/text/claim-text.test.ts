@@ -1,6 +1,6 @@
 /** Tests of the text for claims and verdicts. */
 import { expect, it } from 'vitest';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
 import {
   labelVerdict,
   formatMarkLabel,

@@ -10,7 +10,7 @@
  *               booked-twice             No seat was booked twice
  *               split-decision           Not observed: split decision
  */
-import { omitHeadline } from '../../../sim-core/base/format.ts';
+import { omitHeadline } from '../../../sim-core/base/text/format.ts';
 import { formatOutcome, type DisplayVerdict } from './tone.ts';
 
 type ClaimNames = Pick<DisplayVerdict, 'claim' | 'kind' | 'happened' | 'words'>;

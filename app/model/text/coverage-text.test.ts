@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
+import type { ClaimKind } from '../../../sim-core/checkers/claims/claim.ts';
 import { NO_FAULTS } from '../../../sim-core/lesson/budgets.ts';
 import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 import { describeCheckedClaim } from './coverage-text.ts';

@@ -1,6 +1,6 @@
 /** Text for a claim that was not violated, with its coverage. */
-import { formatNumber } from '../../../sim-core/base/format.ts';
-import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
+import { formatNumber } from '../../../sim-core/base/text/format.ts';
+import type { ClaimKind } from '../../../sim-core/checkers/claims/claim.ts';
 import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** The live screen's clock. */
-import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../sim-core/base/text/format.ts';
 import { formatLongTime, HOUR, ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 
 /** Leaves out the microsecond that each action takes: "2.5 ms", "1,600 ms", "61.25 s". */

@@ -1,5 +1,5 @@
 /** Compact formatting of data for sentences and lists, without quotes. */
-import { formatData as formatPacked, isAtomic } from '../../../sim-core/base/packed.ts';
+import { formatData as formatPacked, isAtomic } from '../../../sim-core/conventions/packed.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { ms, seconds, formatTime, type Micros } from '../../../sim-core/base/time.ts';
 import type { Content } from '../../../sim-core/trace/annotations.ts';
@@ -7,11 +7,11 @@ import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { displayTimer, displayValues } from '../../../sim-core/trace/display-message.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 import { read } from '../shapes/shape.ts';
 import { ENTRY, COMMAND } from '../shapes/raft.ts';
 
-export { getFields, type Fields as DataFields } from '../../../sim-core/base/fields.ts';
+export { getFields, type Fields as DataFields } from '../../../sim-core/base/text/fields.ts';
 
 /** Returns a string unchanged and anything else as JSON. */
 export function formatValue(value: Json): string {

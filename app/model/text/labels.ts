@@ -2,10 +2,10 @@
  * Diagram labels. Functions return alternatives from longest to shortest, so that a mark can use
  * the first that fits.
  */
-import { getFields, isObject, type Fields } from '../../../sim-core/base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { formatShortData, listOwnFields, shorten } from '../../../sim-core/base/packed.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { formatShortData, listOwnFields, shorten } from '../../../sim-core/conventions/packed.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { LEFT_OPEN } from '../../../sim-core/trace/event.ts';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';

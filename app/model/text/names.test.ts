@@ -1,7 +1,7 @@
 /** Sentences and the diagram agree on the names of messages, and on who has received them. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { describeCause } from '../../../sim-core/run/describe-steps.ts';
+import { describeCause } from '../../../sim-core/run/steps/describe-steps.ts';
 import { describeEvent as tellEvent } from '../../../sim-core/run/story/event-sentences.ts';
 import { findSend } from '../../../sim-core/trace/words/messages.ts';
 import { sampleRun } from '../../testing/sample-run.ts';

@@ -1,5 +1,5 @@
 /** Heading and pagination for a linearization order. */
-import type { Judgement } from '../../../sim-core/checkers/claim.ts';
+import type { Judgement } from '../../../sim-core/checkers/claims/claim.ts';
 
 /** "Longest valid order: car". */
 export function formatOrderHeading(outcome: Judgement['outcome'], key: string): string {

@@ -3,7 +3,7 @@
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { formatData } from '../../../sim-core/base/packed.ts';
+import { formatData } from '../../../sim-core/conventions/packed.ts';
 import {
   FAULT_EVENTS,
   summariseFault,
@@ -17,7 +17,7 @@ import { isHeldInput } from '../../../sim-core/trace/held-inputs.ts';
 import { describeSkipped } from '../../../sim-core/trace/user-events.ts';
 import { describeUserTimeout, formatUserCall } from '../../../sim-core/trace/user-events.ts';
 import { formatRoundedTime, formatTime } from '../../../sim-core/base/time.ts';
-import { describeFault } from '../../../sim-core/lesson/describe-fault.ts';
+import { describeFault } from '../../../sim-core/lesson/words/describe-fault.ts';
 import { readCrash, type EventKind, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import {
   formatResult,

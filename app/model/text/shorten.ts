@@ -1,5 +1,5 @@
 /** Long texts from a user's file or code, cut for display. */
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 
 /** Maximum length of a value in a sentence. A log line may be twice as long. */
 export const MAX_VALUE_LENGTH = 80;

@@ -1,6 +1,6 @@
 /** Tests of verdict tones. */
 import { expect, it } from 'vitest';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
 import { isMarked, annotateVerdicts } from './tone.ts';
 
 const verdict: Verdict = {

@@ -1,9 +1,9 @@
 /** Verdicts as the page shows them: with their tones, in order of severity, and with labels. */
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
-import type { CycleEdge } from '../../../sim-core/checkers/evidence.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
+import type { CycleEdge } from '../../../sim-core/checkers/claims/evidence.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
-import { getRank, getTone, type Tone } from '../../../sim-core/lesson/verdict-tone.ts';
+import { getRank, getTone, type Tone } from '../../../sim-core/lesson/words/verdict-tone.ts';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 
 export type { Tone };

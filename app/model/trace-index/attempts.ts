@@ -4,7 +4,7 @@
  * A retry counts as a send, but a network duplicate does not. A job that a server starts by itself
  * has only executions.
  */
-import { formatTimes } from '../../../sim-core/base/format.ts';
+import { formatTimes } from '../../../sim-core/base/text/format.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getExecutions } from './executions.ts';
 

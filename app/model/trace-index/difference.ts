@@ -4,9 +4,9 @@
  * In two lists, the common prefix and suffix are unchanged. The items between them are paired in
  * order, and any that remain count as added or removed.
  */
-import { getOwn } from '../../../sim-core/base/fields.ts';
+import { getOwn } from '../../../sim-core/base/text/fields.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
-import { formatClass, isAtomic } from '../../../sim-core/base/packed.ts';
+import { formatClass, isAtomic } from '../../../sim-core/conventions/packed.ts';
 
 type DifferenceKind = 'same' | 'changed' | 'added' | 'removed';
 

@@ -3,7 +3,7 @@
  * queue.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { FactFields } from '../../../sim-core/checkers/stated.ts';
+import type { FactFields } from '../../../sim-core/checkers/claims/stated.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { read, type Shape } from '../shapes/shape.ts';
 

@@ -3,9 +3,9 @@
  * read. Each lasts from the step that set it to the step that replaced it. Computed once per run.
  */
 import type { HeldValue, DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
-import { isObject } from '../../../sim-core/base/fields.ts';
+import { isObject } from '../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { CLASS, formatKey, isAtomic } from '../../../sim-core/base/packed.ts';
+import { CLASS, formatKey, isAtomic } from '../../../sim-core/conventions/packed.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
 import { findValueIntervals, formatOwnValue } from '../../../sim-core/trace/value-intervals.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';

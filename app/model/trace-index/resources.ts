@@ -3,7 +3,7 @@
  * for example, reports which threads hold it and which wait. A node's facts about itself are
  * omitted, because its lane already shows them.
  */
-import { readFact, type FactFields } from '../../../sim-core/checkers/stated.ts';
+import { readFact, type FactFields } from '../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';

@@ -1,9 +1,9 @@
 /** Tests of the socket queues that the page reads from a trace of real sockets. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { ScriptedFault } from '../../../sim-core/kernel/script.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
-import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { ScriptedFault } from '../../../sim-core/kernel/schedule/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { recvFrom, sendTo, socket } from '../../../scenarios/shared/zeromq/index.ts';
 import { isFull, type Pipe } from '../../../scenarios/shared/zeromq/pipe.ts';

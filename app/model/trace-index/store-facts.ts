@@ -1,6 +1,6 @@
 /** Facts that stores and watchers report. Extracted once per run. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { readFact, type FactFields } from '../../../sim-core/checkers/stated.ts';
+import { readFact, type FactFields } from '../../../sim-core/checkers/claims/stated.ts';
 import type { FactName, TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';

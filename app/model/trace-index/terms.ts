@@ -8,7 +8,7 @@
  *   changes. The guide's `leadsAcrossTerms` lifts the second limit.
  * - A part is a candidate from the step that reports `stands` until its state changes.
  */
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';

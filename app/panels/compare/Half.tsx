@@ -1,7 +1,7 @@
 /** Half of the comparison view: one run's title, verdict and diagram. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { count as counted } from '../../../sim-core/base/format.ts';
+import { count as counted } from '../../../sim-core/base/text/format.ts';
 import { Diagram, type ComparedDiagram } from '../diagram/Diagram.tsx';
 import { VerdictChip } from '../verdicts/VerdictChip.tsx';
 import { setView, setOtherView, player } from '../../session/player.ts';

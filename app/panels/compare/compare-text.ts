@@ -1,5 +1,5 @@
 /** Text of the comparison view. */
-import { count as counted, formatNumber } from '../../../sim-core/base/format.ts';
+import { count as counted, formatNumber } from '../../../sim-core/base/text/format.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import type { DifferenceCounts, HalfName, RunPair } from '../../session/compare/pair.ts';
 import { formatIntervention } from '../editing/offers/format-intervention.ts';

@@ -1,5 +1,5 @@
 /** The fields of a message, a call or a result that tell two runs' events apart. */
-import { getFields, type Fields } from '../../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../../sim-core/base/text/fields.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
 

@@ -2,7 +2,7 @@
  * Previous run. Compares the run before the user's last edit with the current one, and caches the
  * result.
  */
-import { count as counted } from '../../../sim-core/base/format.ts';
+import { count as counted } from '../../../sim-core/base/text/format.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import { ABSENT, compareRuns, SAME, type Comparison } from '../../model/run/comparison.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';

@@ -1,6 +1,6 @@
 /** The assumptions that would settle an unknown verdict, and those that the user has made. */
-import { capitalise } from '../../../sim-core/base/format.ts';
-import { ASSUMPTIONS, type Assumption } from '../../../sim-core/checkers/assumptions.ts';
+import { capitalise } from '../../../sim-core/base/text/format.ts';
+import { ASSUMPTIONS, type Assumption } from '../../../sim-core/checkers/claims/assumptions.ts';
 import type { DoubtChoice } from '../../../sim-core/formats/imports/source.ts';
 import { changeImport } from '../../session/show-recording.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';

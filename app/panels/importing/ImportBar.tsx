@@ -1,7 +1,7 @@
 /** Bar above an imported recording: what was recognised and assumed, and the user's choices. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import {
   NO_MODEL,
   type Choices,

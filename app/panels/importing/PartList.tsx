@@ -1,6 +1,6 @@
 /** List of the traces or executions in a file, with a search. Failed and slow traces come first. */
 import { useMemo, useState } from 'react';
-import { count, formatNumber } from '../../../sim-core/base/format.ts';
+import { count, formatNumber } from '../../../sim-core/base/text/format.ts';
 import {
   ALL_PARTS,
   type PartChoice,

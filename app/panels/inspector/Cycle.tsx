@@ -1,6 +1,6 @@
 /** A verdict's cycle: each transaction's steps, and why it must come before the next. */
 import { useStore } from 'zustand';
-import type { CycleEdge } from '../../../sim-core/checkers/evidence.ts';
+import type { CycleEdge } from '../../../sim-core/checkers/claims/evidence.ts';
 import { readText } from '../../../sim-core/trace/annotations.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { goToEvidence, player, type PlayerChange } from '../../session/player.ts';

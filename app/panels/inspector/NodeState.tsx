@@ -7,7 +7,7 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
 import { findTimedActor } from '../../../sim-core/trace/user-events.ts';
-import { describeScript } from '../../../sim-core/trace/user-script.ts';
+import { describeScript } from '../../../sim-core/trace/words/user-script.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { findInputRange, partsAfter, type PartView } from '../../model/trace-index/changes.ts';
 import { listChildViews } from './machine/child-machines.ts';

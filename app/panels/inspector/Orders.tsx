@@ -4,7 +4,7 @@
  */
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/claims/evidence.ts';
 import { goToEvidence, player, showOrder } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../../ui/controls/icons.tsx';

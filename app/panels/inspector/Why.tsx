@@ -1,7 +1,7 @@
 /** Causes of an event, one step at a time, and the size of its light cone. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { count as counted } from '../../../sim-core/base/format.ts';
+import { count as counted } from '../../../sim-core/base/text/format.ts';
 import { goTo, goToCause, player, toggleCone } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { Timestamp } from '../../ui/controls/Timestamp.tsx';

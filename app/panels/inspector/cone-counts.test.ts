@@ -5,7 +5,7 @@ import { readRecording } from '../../../sim-core/formats/exchange/recording/read
 import { toRecording } from '../../../sim-core/formats/exchange/recording/from-run.ts';
 import { writeRecording } from '../../../sim-core/formats/exchange/recording/write.ts';
 import { crash, isolate, pause, resume } from '../../../sim-core/network/faults.ts';
-import { runForDisplay } from '../../../sim-core/run/display-run.ts';
+import { runForDisplay } from '../../../sim-core/run/display/display-run.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { countCone } from './cone-counts.ts';

@@ -5,7 +5,7 @@ import ELK, { type ElkNode } from 'elkjs';
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { cacheResults } from '../../../scenarios/testing/cached-builds.ts';
-import { listMachines, type StateDiagram } from '../../../sim-core/run/inspect-machines.ts';
+import { listMachines, type StateDiagram } from '../../../sim-core/run/display/inspect-machines.ts';
 import { buildCluster } from '../../../sim-core/run/run.ts';
 import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { loadClassicSource } from '../code/classic-source.ts';

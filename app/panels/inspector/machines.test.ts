@@ -5,7 +5,7 @@ import {
   listMachines,
   explainSteps,
   type StateDiagram,
-} from '../../../sim-core/run/inspect-machines.ts';
+} from '../../../sim-core/run/display/inspect-machines.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { formatMachine, formatTransition, withTimerNames } from './machine/machine-text.ts';

@@ -4,7 +4,7 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import { buildRecording } from '../../../sim-core/formats/imports/build-recording.ts';
 import type { Draft, DraftEvent } from '../../../sim-core/formats/imports/draft.ts';
 import { STEP, type Content } from '../../../sim-core/trace/annotations.ts';
-import { transcript } from '../../../sim-core/trace/transcript.ts';
+import { transcript } from '../../../sim-core/trace/words/transcript.ts';
 import { findOtherEnd } from '../../model/axis/other-end.ts';
 import { listVisibleEvents } from '../../model/axis/steps.ts';
 import { formatPosition } from '../../routes/lab/position.ts';

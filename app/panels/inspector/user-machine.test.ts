@@ -4,7 +4,7 @@ import { ORDER } from '../../../scenarios/shared/live/testing/order.ts';
 import { startLive, unwrap } from '../../../scenarios/shared/live/testing/play.ts';
 import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { explainSteps, listMachines } from '../../../sim-core/run/inspect-machines.ts';
+import { explainSteps, listMachines } from '../../../sim-core/run/display/inspect-machines.ts';
 import { buildCluster } from '../../../sim-core/run/run.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { findValueIntervals } from '../../../sim-core/trace/value-intervals.ts';

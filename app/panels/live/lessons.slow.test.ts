@@ -13,7 +13,7 @@ import type { LivePlayer } from '../../../sim-core/run/live/player.ts';
 import { listStandingFacts } from '../../../sim-core/run/live/standing.ts';
 import type { LiveView } from '../../../sim-core/run/live/view.ts';
 import { chooseLessons, chooseShare } from '../../../sim-core/testing/depth.ts';
-import { loadSource } from '../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../sim-core/testing/authoring/user-protocol.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { findValueIntervals } from '../../../sim-core/trace/value-intervals.ts';
 import { fitName } from '../topology/scene/fit-name.ts';

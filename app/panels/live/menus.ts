@@ -1,5 +1,5 @@
 /** The content of the live screen's menus, as plain data. */
-import { formatUsage, type NodeCommand } from '../../../sim-core/lesson/commands.ts';
+import { formatUsage, type NodeCommand } from '../../../sim-core/run/commands.ts';
 import type { CommandOffer } from '../../../sim-core/lesson/live.ts';
 import type { LiveAction, MessageFilter } from '../../../sim-core/run/live/actions.ts';
 import { fillExample } from '../../../sim-core/run/live/completion.ts';

@@ -1,5 +1,5 @@
 /** “Other order” searches the next seeds for one in which the same actions end differently. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
 import { addNotices, current } from '../../session/current.ts';
 import { replayLive } from '../../session/live/controls.ts';

@@ -1,6 +1,6 @@
 /** The banner for a link whose run has changed since it was made. */
 import { useStore } from 'zustand';
-import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
+import type { CorrectionReport } from '../../../sim-core/run/corrections/explain-correction.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
 import { isOutcomeSecret } from '../../model/run/stage.ts';
 import { hidesVerdicts } from '../../session/course.ts';

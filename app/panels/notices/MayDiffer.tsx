@@ -1,5 +1,5 @@
 /** The line under the verdict of an older link, if a correction may have changed its result. */
-import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
+import type { CorrectionReport } from '../../../sim-core/run/corrections/explain-correction.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './banners.module.css';
 

@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { ok } from '../../../sim-core/base/result.ts';
-import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
-import { compareRules } from '../../../sim-core/run/old-rules.ts';
+import type { CorrectionReport } from '../../../sim-core/run/corrections/explain-correction.ts';
+import { compareRules } from '../../../sim-core/run/corrections/old-rules.ts';
 import { upgradeSpec } from '../../../sim-core/spec/protocol-link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { LAB_STAGE } from '../../model/run/stage.ts';

@@ -1,7 +1,7 @@
 /** Export tab of the Share dialog: files, other formats and a test. Loaded on first use. */
 import { useMemo, useState } from 'react';
 import { err } from '../../../sim-core/base/result.ts';
-import { toPageWording } from '../../../sim-core/checkers/remedies.ts';
+import { toPageWording } from '../../../sim-core/checkers/claims/remedies.ts';
 import { toChoices, writeEdn } from '../../../sim-core/formats/exports/edn/write.ts';
 import type { Exported } from '../../../sim-core/formats/exports/exported.ts';
 import type { DiagramView } from '../../../sim-core/formats/exports/mermaid/select.ts';
@@ -13,7 +13,7 @@ import {
 import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
 import type { SavedRun } from '../../../sim-core/run/live/saved-test.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
-import { transcript } from '../../../sim-core/trace/transcript.ts';
+import { transcript } from '../../../sim-core/trace/words/transcript.ts';
 import { hasSpec, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
 import { arrangeForExport } from '../../model/run/arrangement.ts';
 import { player } from '../../session/player.ts';

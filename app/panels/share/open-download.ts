@@ -1,5 +1,5 @@
 /** Leads to grading if the opened files are a class's download, and the user may mean to grade. */
-import { decodeLoosely } from '../../../sim-core/base/file-text.ts';
+import { decodeLoosely } from '../../../sim-core/base/text/file-text.ts';
 import {
   askClassWorker,
   classDownload,

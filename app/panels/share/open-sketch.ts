@@ -1,11 +1,11 @@
 /** Opens a sketch file on the sketch screen, which also shows any mistake in it. */
-import { START_BYTES } from '../../../sim-core/formats/imports/find-input.ts';
+import { START_BYTES } from '../../../sim-core/formats/open/find-input.ts';
 import { toInputFile } from '../../../sim-core/formats/imports/given.ts';
-import { findCandidate } from '../../../sim-core/formats/imports/sketch/candidate.ts';
-import { isSketch } from '../../../sim-core/formats/imports/sketch/recognise.ts';
+import { findCandidate } from '../../../sim-core/sketches/files/candidate.ts';
+import { isSketch } from '../../../sim-core/sketches/files/recognise.ts';
 import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
-import { stampReading, writeSketchLink } from '../../../sim-core/sketches/link.ts';
-import { splitRows } from '../../../sim-core/sketches/rows.ts';
+import { stampReading, writeSketchLink } from '../../../sim-core/sketches/notation/link.ts';
+import { splitRows } from '../../../sim-core/sketches/notation/rows.ts';
 import { current, showProblem } from '../../session/current.ts';
 
 /** A longer text is refused at once, instead of opening for the user to shorten it. */

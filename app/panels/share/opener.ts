@@ -2,7 +2,7 @@
  * Opens a run, a protocol, a sketch, a course, a student's answers or a class's download.
  * Recordings and other tools' files go to the worker that reads them.
  */
-import { decodeFileText } from '../../../sim-core/base/file-text.ts';
+import { decodeFileText } from '../../../sim-core/base/text/file-text.ts';
 import { writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
 import { startsWithQuestion } from '../../../sim-core/spec/link-fields.ts';
 import { MAX_RUN_FILE_SIZE } from '../../../sim-core/spec/write-run-file.ts';

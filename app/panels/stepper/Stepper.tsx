@@ -1,6 +1,6 @@
 /** The stepper of a run: its frames one by one, and then the overview. */
 import { useStore } from 'zustand';
-import { capitalise, count } from '../../../sim-core/base/format.ts';
+import { capitalise, count } from '../../../sim-core/base/text/format.ts';
 import { findFrame, findNeighbourStep, getFrames } from '../../model/figure/frames/frames.ts';
 import {
   findConclusion,

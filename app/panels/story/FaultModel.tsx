@@ -1,7 +1,7 @@
 /** The fault model of a fixed or correct variant: what it tolerates, and what it assumes. */
 import { CARDS } from '../../../scenarios/cards.ts';
-import { capitalise, count } from '../../../sim-core/base/format.ts';
-import { describeTolerance } from '../../../sim-core/lesson/describe-tolerance.ts';
+import { capitalise, count } from '../../../sim-core/base/text/format.ts';
+import { describeTolerance } from '../../../sim-core/lesson/words/describe-tolerance.ts';
 import { OURS, type Assumption } from '../../../sim-core/lesson/fault-model.ts';
 import type { Tolerance } from '../../../sim-core/lesson/tolerance.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';

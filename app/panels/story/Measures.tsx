@@ -1,6 +1,6 @@
 /** Measurements of a run, next to those of the compared run. */
 import { useStore } from 'zustand';
-import { formatMeasurement } from '../../../sim-core/checkers/measure.ts';
+import { formatMeasurement } from '../../../sim-core/checkers/claims/measure.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import styles from './story.module.css';

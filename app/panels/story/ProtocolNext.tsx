@@ -1,7 +1,7 @@
 /** End of the story of a user's protocol, a model or a live cluster: ways to find a violation. */
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
 import { isLiveId, isLiveSpec } from '../../../sim-core/lesson/live.ts';
-import { isModelId } from '../../../sim-core/lesson/model-id.ts';
+import { isModelId } from '../../../sim-core/spec/model-id.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { hasRaceOccurred } from '../../model/run/race.ts';
 import { LessonNotes } from './LessonNotes.tsx';

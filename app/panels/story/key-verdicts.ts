@@ -1,5 +1,5 @@
 /** Selection of the verdicts that summarise a run. */
-import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
+import { NO_ERRORS } from '../../../sim-core/conventions/no-errors.ts';
 import { isMarked, type DisplayVerdict } from '../../model/text/tone.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The moment at which a run goes live. */
 import { formatRoundedTime, type Micros } from '../../../sim-core/base/time.ts';
-import { findSteps } from '../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../sim-core/spec/steps.ts';
 import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { isLiveId, isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';

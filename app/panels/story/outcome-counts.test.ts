@@ -1,7 +1,7 @@
 /** Tests of the outcome table, with a fake worker that reports outcomes without simulating. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { withChoices } from '../../../scenarios/testing/with-choices.ts';
-import { addTallies, NO_RUNS, tallyVerdicts } from '../../../sim-core/explore/tally.ts';
+import { addTallies, NO_RUNS, tallyVerdicts } from '../../../sim-core/explore/seeds/tally.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { current } from '../../session/current.ts';
 import { sampleRun } from '../../testing/sample-run.ts';

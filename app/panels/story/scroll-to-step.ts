@@ -1,6 +1,6 @@
 /** Hook that scrolls the story to the step at the playhead, unless the user has scrolled away. */
 import { useEffect, useRef, type RefObject } from 'react';
-import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
+import type { LocatedBeat } from '../../../sim-core/run/display/display-run.ts';
 import { player, type Player } from '../../session/player.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import { findStoredData } from '../../session/tabs.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { socketsAt } from '../../model/trace-index/sockets.ts';

@@ -1,7 +1,7 @@
 /** Searchable table of events as sentences. Internal events are shown on request. */
 import { useId, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { count as counted, formatNumber } from '../../../sim-core/base/format.ts';
+import { count as counted, formatNumber } from '../../../sim-core/base/text/format.ts';
 import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import { describeEvent } from '../../model/text/sentences.ts';
 import { goTo, inspectedEvent, player, toggleAll } from '../../session/player.ts';

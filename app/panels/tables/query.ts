@@ -6,8 +6,8 @@
  * An event must match every term. Invalid terms produce error messages, and the valid terms still
  * apply.
  */
-import { nearest } from '../../../sim-core/base/nearest.ts';
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { nearest } from '../../../sim-core/base/text/nearest.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { STEP } from '../../../sim-core/trace/annotations.ts';

@@ -4,7 +4,7 @@
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import { computeProcessCone, hasLightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { NarrowArray } from '../../../sim-core/trace/columns.ts';

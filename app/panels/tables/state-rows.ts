@@ -1,9 +1,9 @@
 /** Rows of the states table: every part at one event, with the changes since the previous step. */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
-import { formatKey } from '../../../sim-core/base/packed.ts';
+import { formatKey } from '../../../sim-core/conventions/packed.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
-import { describeScript } from '../../../sim-core/trace/user-script.ts';
+import { describeScript } from '../../../sim-core/trace/words/user-script.ts';
 import { formatState } from '../../model/trace-index/changes.ts';
 import { getFields, getFormatter } from '../../model/text/format-data.ts';
 import { isShown } from '../../model/axis/steps.ts';

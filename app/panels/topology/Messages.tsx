@@ -4,7 +4,7 @@
 import { use, type CSSProperties } from 'react';
 import { handlePointer } from '../editing/handle-pointer.ts';
 import { describeEvent } from '../../model/text/sentences.ts';
-import { count as counted } from '../../../sim-core/base/format.ts';
+import { count as counted } from '../../../sim-core/base/text/format.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { handleClick } from './edits.ts';
 import { LiveHandlersContext } from './live-handlers.ts';

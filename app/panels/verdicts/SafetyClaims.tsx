@@ -9,7 +9,7 @@ import type { DisplayVerdict } from '../../model/text/tone.ts';
 import { CoverageIcon } from './CoverageIcon.tsx';
 import styles from './nevers.module.css';
 import { useCoverage } from './use-coverage.ts';
-import { describeCoverageLimits } from '../../../sim-core/lesson/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/words/describe-budgets.ts';
 
 export interface SafetyClaimsProps {
   readonly run: OpenRun;

@@ -3,7 +3,7 @@
  * Clicking it shows the witness.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { isBugHidden } from '../../../sim-core/lesson/bug.ts';
 import { describeSolution, splitVerdict, describeVerdict } from '../../model/text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';

@@ -9,9 +9,9 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import { isBuggy, isBugHidden } from '../../../sim-core/lesson/bug.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
-import { toSeedSpec } from '../../../sim-core/run/example.ts';
+import { toSeedSpec } from '../../../sim-core/run/steps/example.ts';
 import { run } from '../../../sim-core/run/run.ts';
-import { findSteps } from '../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../sim-core/spec/steps.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { createBugRequest } from './show-bug.ts';
 

@@ -1,6 +1,6 @@
 /** “Show the bug”: the search for a run that shows a variant's bug, and the move to that run. */
 import { HIDDEN_BUGS } from '../../../scenarios/hidden-bugs.ts';
-import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../sim-core/base/text/format.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import type { JobRequest, JobResult } from '../../../sim-core/jobs/schemas.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';

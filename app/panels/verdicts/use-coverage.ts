@@ -1,6 +1,6 @@
 /** Hook that loads the coverage of a variant's safety claims on demand. */
 import { useEffect, useState } from 'react';
-import type { CoverageByClaim } from '../../../sim-core/run/claim-coverage.ts';
+import type { CoverageByClaim } from '../../../sim-core/run/display/claim-coverage.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { useReportError } from '../../ui/failures/Section.tsx';
 import { requestCoverage } from '../../session/client.ts';

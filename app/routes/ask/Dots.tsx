@@ -7,7 +7,7 @@ import { upgradeSpec } from '../../../sim-core/spec/protocol-link.ts';
 import { CURRENT_STAMP } from '../../../sim-core/spec/stamp.ts';
 import { formatMeasure, type DotLayout, type RunDot } from './dot-layout.ts';
 import { LAB_STAGE } from '../../model/run/stage.ts';
-import { stripMarkup } from '../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../sim-core/base/text/strip-markup.ts';
 import styles from './often.module.css';
 
 export interface DotsProps extends DotLayout {

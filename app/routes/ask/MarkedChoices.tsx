@@ -1,16 +1,16 @@
 /** An answered question's choices. A possible outcome opens a run, and the others say why not. */
-import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../sim-core/base/text/format.ts';
 import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 import { listCorrectChoices } from '../../../sim-core/lesson/question.ts';
 import { CloseIcon, HoldsIcon } from '../../ui/controls/icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { showsExample } from '../../model/run/stage.ts';
-import { stripMarkup } from '../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../sim-core/base/text/strip-markup.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
 import { showOutcome } from './stages.ts';
-import { describeCoverageLimits } from '../../../sim-core/lesson/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/words/describe-budgets.ts';
 
 export function MarkedChoices({ asking }: { readonly asking: QuestionState }) {
   const { question, given } = asking;

@@ -13,7 +13,7 @@ import type { QuestionState } from '../../model/run/question-state.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { getStage } from '../../model/run/stage.ts';
 import controls from '../../ui/style/controls.module.css';
-import { stripMarkup } from '../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../sim-core/base/text/strip-markup.ts';
 import styles from './ask.module.css';
 import { FullPageLink } from './FullPageLink.tsx';
 import { describeOutcome } from './describe-outcome.ts';

@@ -1,7 +1,7 @@
 /** Variant chips: the bug and its fix, and on request the lesson's other variants. */
 import { useState } from 'react';
 import { canonical } from '../../../sim-core/base/json.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { KindBadge } from '../../panels/story/KindBadge.tsx';
 import { ShowBugButton } from '../../panels/verdicts/ShowBugButton.tsx';

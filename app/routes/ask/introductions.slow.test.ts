@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { FAMILIES } from '../../../scenarios/families.ts';
 import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
-import { runIntroduction } from '../../../sim-core/run/introduction-run.ts';
+import { runIntroduction } from '../../../sim-core/run/display/introduction-run.ts';
 import { getFrames } from '../../model/figure/frames/frames.ts';
 import { listSteps } from '../../model/figure/steps.ts';
 import { openRun } from '../../model/run/open-run.ts';

@@ -2,7 +2,7 @@
 import { CARDS } from '../../../scenarios/cards.ts';
 import { toCatalogueEntry, type CatalogueEntry } from '../../../sim-core/lesson/catalogue.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import type { PageName } from '../../session/routes.ts';

@@ -1,13 +1,13 @@
 /** The automation API's `run` and `check`. They are loaded on first use. */
 import { getDetails, type Result } from '../../../sim-core/base/result.ts';
-import type { Measurement } from '../../../sim-core/checkers/measure.ts';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { Measurement } from '../../../sim-core/checkers/claims/measure.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { findLesson, resolveSpec } from '../../../sim-core/lesson/resolve.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { parseSpec, type PartialSpec } from '../../../sim-core/spec/schema.ts';
-import { flagVerdict, type VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
+import { flagVerdict, type VerdictFlags } from '../../../sim-core/lesson/words/verdict-flags.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
 import { requestJob, requestRun } from '../../session/client.ts';
 import { loadCardsFor } from '../../model/run/load-cards.ts';

@@ -1,6 +1,6 @@
 /** Read-only diagram of a run that shows why an attempt is wrong. */
 import { useMemo, useState } from 'react';
-import type { RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../../sim-core/run/display/display-run.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
 import { openRun } from '../../model/run/open-run.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';

@@ -1,7 +1,7 @@
 /** List of all challenges by level, with the solved ones marked. */
 import { useStore } from 'zustand';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import type { ChallengeCard } from '../../../sim-core/teaching/challenge.ts';
 import { writeChallengeLink } from '../../../sim-core/teaching/pack.ts';
 import { HoldsIcon } from '../../ui/controls/icons.tsx';

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState, type DragEvent, type RefObject } from 'react';
 import type { Option, PlayMode } from '../../../sim-core/teaching/challenge.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
-import { stripMarkup } from '../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../sim-core/base/text/strip-markup.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './tiles.module.css';
 

@@ -1,8 +1,8 @@
 /** The manual's contents: as its first page, and as the navigation beside every page. */
 import { useEffect, useRef } from 'react';
 import { GROUPS, INTRODUCTION } from '../../../docs/README.md?contents';
-import { nearest } from '../../../sim-core/base/nearest.ts';
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { nearest } from '../../../sim-core/base/text/nearest.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { toManualHash } from '../../ui/page/manual-address.ts';
 import controls from '../../ui/style/controls.module.css';

@@ -1,7 +1,7 @@
 /** The results of a search. This module loads the manual's whole text. */
 import { useMemo } from 'react';
 import { PASSAGES } from '../../../docs/README.md?passages';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { toManualHash } from '../../ui/page/manual-address.ts';
 import { createSearch } from './search.ts';
 import styles from './docs.module.css';

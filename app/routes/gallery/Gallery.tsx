@@ -2,9 +2,9 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { CARDS, STARTERS } from '../../../scenarios/cards.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
-import { MODELS_ID } from '../../../sim-core/lesson/model-id.ts';
+import { MODELS_ID } from '../../../sim-core/spec/model-id.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { SaveOffline } from '../../panels/offline/SaveOffline.tsx';
 import { OpenFile } from '../../panels/share/OpenFile.tsx';

@@ -1,6 +1,6 @@
 /** The gallery's section of standalone models. Their cards load when it opens, or with a query. */
 import { THEMES } from '../../../scenarios/cards.ts';
-import { MODELS_ID } from '../../../sim-core/lesson/model-id.ts';
+import { MODELS_ID } from '../../../sim-core/spec/model-id.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
 import { hasSearchQuery, isFiltering, type GalleryFilter } from '../../session/gallery-filter.ts';

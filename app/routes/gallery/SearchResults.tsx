@@ -1,5 +1,5 @@
 /** Search results, best first. If nothing matches, offers related lessons or other queries. */
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { NO_FILTER, galleryFilter, type GalleryFilter } from '../../session/gallery-filter.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Card } from './Card.tsx';

@@ -1,6 +1,6 @@
 /** One topic of the gallery. A folded topic renders no cards, so it computes no thumbnails. */
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { hasPlayed, notebook } from '../../session/answers/notebook.ts';
 import type { ThemeGroup } from '../../session/themes.ts';

@@ -1,6 +1,6 @@
 /** Lesson search. It is loaded with the first query, so that it does not delay the first render. */
 import { describeSetting, type LessonCard } from '../../../sim-core/lesson/lesson.ts';
-import { nearest } from '../../../sim-core/base/nearest.ts';
+import { nearest } from '../../../sim-core/base/text/nearest.ts';
 import { RACE_TERMS, SUBJECTS, SYNONYMS, DEFAULT_SUGGESTIONS, type Subject } from './synonyms.ts';
 import { getSystemTitle, themeTitle } from '../../session/themes.ts';
 

@@ -8,7 +8,7 @@ import {
   labelMark,
   stripMarkup,
 } from '../../../grading/class/summary.ts';
-import { writeSketchLink } from '../../../sim-core/sketches/link.ts';
+import { writeSketchLink } from '../../../sim-core/sketches/notation/link.ts';
 import { packCode } from '../../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import type { SketchMarks } from '../../../sim-core/teaching/mark-sketches.ts';

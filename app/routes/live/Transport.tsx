@@ -8,7 +8,7 @@ import { releaseFocus } from '../../ui/page/leave-focus.ts';
 import { togglePlay } from './keys.ts';
 import { Speed } from './Speed.tsx';
 import { Scrubber } from './Scrubber.tsx';
-import { capitalise } from '../../../sim-core/base/format.ts';
+import { capitalise } from '../../../sim-core/base/text/format.ts';
 import { acting, locate, openMenu } from '../../panels/live/acting.ts';
 import { Console } from '../../panels/live/Console.tsx';
 import { buildPartitionMenu } from '../../panels/live/menus.ts';

@@ -1,5 +1,5 @@
 /** The next steps that a caption offers, as plain data. */
-import { lowerFirst } from '../../../sim-core/base/format.ts';
+import { lowerFirst } from '../../../sim-core/base/text/format.ts';
 import type { Suggestion } from '../../../sim-core/lesson/live.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import type { Caption, Race } from '../../../sim-core/run/live/captions/caption.ts';

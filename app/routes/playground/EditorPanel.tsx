@@ -1,7 +1,7 @@
 /** The playground's editor, with its toolbar, its list of errors and its status line. */
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { findSteps } from '../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../sim-core/spec/steps.ts';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
 import { listSolutionRegions } from '../../../sim-core/teaching/students-copy.ts';

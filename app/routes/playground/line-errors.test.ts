@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { violated } from '../../../sim-core/checkers/claim.ts';
+import { violated } from '../../../sim-core/checkers/claims/claim.ts';
 import { listRunErrors, toLineError } from './line-errors.ts';
 
 test('only a verdict with an error code marks a line', () => {

@@ -1,6 +1,6 @@
 /** Errors in the user's code, from the loader and from verdicts, as the editor shows them. */
 import { withLine, type Problem } from '../../../sim-core/base/result.ts';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
 import type { LineError } from './editor/code-editor.ts';
 
 /**

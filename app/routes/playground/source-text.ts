@@ -1,5 +1,5 @@
 /** Names a protocol's text, without running it. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
 
 /** Reads a protocol's title from its text, which need not compile. */

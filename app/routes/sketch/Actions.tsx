@@ -1,6 +1,6 @@
 /** The buttons below a sketch's questions: Check, Another one and Go live. */
 import { useMemo } from 'react';
-import { LEVEL_NAMES, LEVELS, type Level } from '../../../sim-core/sketches/dice.ts';
+import { LEVEL_NAMES, LEVELS, type Level } from '../../../sim-core/sketches/notation/dice.ts';
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { SHOWN_BEFORE } from '../../session/answers/shown-answers.ts';
 import { wasSketchShown } from '../../session/answers/shown-sketches.ts';

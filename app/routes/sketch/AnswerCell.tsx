@@ -1,5 +1,9 @@
 /** One answer, with the student's mark. A click explains it on the figure. */
-import { formatAnswer, formatSet, type Cell } from '../../../sim-core/sketches/answer-key.ts';
+import {
+  formatAnswer,
+  formatSet,
+  type Cell,
+} from '../../../sim-core/sketches/notation/answer-key.ts';
 import type { Reply } from '../../../sim-core/sketches/mark.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './questions.module.css';

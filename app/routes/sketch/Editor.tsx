@@ -1,7 +1,7 @@
 /** The text box of a sketch, with its first mistake and a summary of the notation. */
 import { Fragment, useId, useRef } from 'react';
-import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
-import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
+import type { SketchProblem } from '../../../sim-core/sketches/notation/rows.ts';
+import type { SketchKind } from '../../../sim-core/sketches/notation/sketch.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ManualLink } from '../../ui/controls/ManualLink.tsx';

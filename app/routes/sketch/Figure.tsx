@@ -1,6 +1,6 @@
 /** A sketch's figure, with its caption and the reason for the chosen answer. */
 import { useMemo } from 'react';
-import { stateAnswer } from '../../../sim-core/sketches/answer-key.ts';
+import { stateAnswer } from '../../../sim-core/sketches/notation/answer-key.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './figure.module.css';
 import { layOutSketch } from './figure/lay-out.ts';

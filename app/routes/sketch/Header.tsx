@@ -1,6 +1,6 @@
 /** The sketch screen's header, with the choice of kind and between typing and practising. */
 import { useEffect, useState } from 'react';
-import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
+import type { SketchKind } from '../../../sim-core/sketches/notation/sketch.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { Brand } from '../../ui/controls/Brand.tsx';
 import { Button } from '../../ui/controls/Button.tsx';

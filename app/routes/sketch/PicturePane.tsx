@@ -1,6 +1,6 @@
 /** A picture, scaled to its pane. A long picture scrolls, and only its visible part is painted. */
 import { useCallback, useRef, useState, useSyncExternalStore } from 'react';
-import { listCells } from '../../../sim-core/sketches/answer-key.ts';
+import { listCells } from '../../../sim-core/sketches/notation/answer-key.ts';
 import type { Brush } from '../../model/canvas/brush.ts';
 import { Layer } from '../../model/canvas/Layer.tsx';
 import { onPalette, palette } from '../../model/canvas/palette.ts';

@@ -1,7 +1,7 @@
 /** A sketch's questions, as tables of answers or of fields to fill in. */
 import { useId, type ReactNode } from 'react';
-import { listCells, stateAnswer } from '../../../sim-core/sketches/answer-key.ts';
-import type { AnswerKey, Cell, Question } from '../../../sim-core/sketches/answer-key.ts';
+import { listCells, stateAnswer } from '../../../sim-core/sketches/notation/answer-key.ts';
+import type { AnswerKey, Cell, Question } from '../../../sim-core/sketches/notation/answer-key.ts';
 import { FORMERLY_MISREAD } from '../../../sim-core/sketches/former-reading.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { AnswerCell } from './AnswerCell.tsx';

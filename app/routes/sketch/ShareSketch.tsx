@@ -1,9 +1,13 @@
 /** The Share dialog of a sketch: links, an image, an embed and a worksheet. */
 import { useMemo, useState } from 'react';
-import { MAX_SEED } from '../../../sim-core/base/rng.ts';
-import { stateAnswer, type AnswerKey, type Cell } from '../../../sim-core/sketches/answer-key.ts';
+import { MAX_SEED } from '../../../sim-core/base/random/rng.ts';
+import {
+  stateAnswer,
+  type AnswerKey,
+  type Cell,
+} from '../../../sim-core/sketches/notation/answer-key.ts';
 import { generateSketch } from '../../../sim-core/sketches/generate.ts';
-import { writeSketchLink, type SketchLink } from '../../../sim-core/sketches/link.ts';
+import { writeSketchLink, type SketchLink } from '../../../sim-core/sketches/notation/link.ts';
 import { Choice } from '../../panels/share/Choice.tsx';
 import { CopyField } from '../../panels/share/CopyField.tsx';
 import { buildSnippet } from '../../panels/share/EmbedTab.tsx';

@@ -1,7 +1,7 @@
 /** The sketch screen: a few typed rows, their figure, and the answers or the questions. */
 import { useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { readSketchLink, writeSketchLink } from '../../../sim-core/sketches/link.ts';
+import { readSketchLink, writeSketchLink } from '../../../sim-core/sketches/notation/link.ts';
 import { toFullUrl } from '../../session/build-link.ts';
 import { present, presenting } from '../../session/presenting.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';

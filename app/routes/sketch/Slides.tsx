@@ -1,6 +1,6 @@
 /** The steps of a presented sketch. Page Down reveals each answer, and then the next sketch. */
 import { useEffect } from 'react';
-import { listCells } from '../../../sim-core/sketches/answer-key.ts';
+import { listCells } from '../../../sim-core/sketches/notation/answer-key.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { keyName } from '../../ui/page/key-name.ts';
 import type { ActionsProps } from './Actions.tsx';

@@ -1,8 +1,8 @@
 /** The list of the sketches that the user has typed, with the way back to the example. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { writeSketchLink } from '../../../sim-core/sketches/link.ts';
-import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
+import { writeSketchLink } from '../../../sim-core/sketches/notation/link.ts';
+import type { SketchKind } from '../../../sim-core/sketches/notation/sketch.ts';
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './editor.module.css';

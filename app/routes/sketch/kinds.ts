@@ -1,5 +1,5 @@
 /** What the screen says about each kind of sketch: its name, an example and its notation. */
-import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
+import type { SketchKind } from '../../../sim-core/sketches/notation/sketch.ts';
 
 export const KIND_NAMES: Readonly<Record<SketchKind, string>> = {
   diagram: 'Diagram',

@@ -1,9 +1,13 @@
 /** Changes of the sketch's link, which holds the text and the view. */
-import { MAX_SEED } from '../../../sim-core/base/rng.ts';
-import type { Level } from '../../../sim-core/sketches/dice.ts';
+import { MAX_SEED } from '../../../sim-core/base/random/rng.ts';
+import type { Level } from '../../../sim-core/sketches/notation/dice.ts';
 import { generateSketch, ROUND } from '../../../sim-core/sketches/generate.ts';
-import { stampReading, writeSketchLink, type SketchLink } from '../../../sim-core/sketches/link.ts';
-import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
+import {
+  stampReading,
+  writeSketchLink,
+  type SketchLink,
+} from '../../../sim-core/sketches/notation/link.ts';
+import type { SketchKind } from '../../../sim-core/sketches/notation/sketch.ts';
 import { current } from '../../session/current.ts';
 import { present } from '../../session/presenting.ts';
 import { EXAMPLES } from './kinds.ts';

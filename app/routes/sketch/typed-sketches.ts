@@ -3,10 +3,10 @@
  * entry, and removes only the one that this page added with the edit before. Neither another tab
  * nor a later sketch can therefore remove a text.
  */
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { readSketch } from '../../../sim-core/sketches/read.ts';
-import { SKETCH_KINDS, type SketchKind } from '../../../sim-core/sketches/sketch.ts';
+import { SKETCH_KINDS, type SketchKind } from '../../../sim-core/sketches/notation/sketch.ts';
 import { mergeLists } from '../../ui/page/merge-lists.ts';
 import { onReset } from '../../ui/page/state.ts';
 import { StoredValue } from '../../ui/page/storage.ts';

@@ -1,12 +1,12 @@
 /** The state of the screen: the sketch, its key, and the student's replies. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { listCells } from '../../../sim-core/sketches/answer-key.ts';
-import type { Cell } from '../../../sim-core/sketches/answer-key.ts';
+import { listCells } from '../../../sim-core/sketches/notation/answer-key.ts';
+import type { Cell } from '../../../sim-core/sketches/notation/answer-key.ts';
 import { solveConcurrent } from '../../../sim-core/sketches/diagram/solve.ts';
 import { markByEither, markReplies } from '../../../sim-core/sketches/mark.ts';
 import type { MarkedSketch, Replies, Reply } from '../../../sim-core/sketches/mark.ts';
-import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
+import type { SketchProblem } from '../../../sim-core/sketches/notation/rows.ts';
 import { solveText, type SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
 import { notebook } from '../../session/answers/notebook.ts';
 import type { CourseSketch } from './course/use-course-sketch.ts';

@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../../scenarios/cards.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
 import {
@@ -14,7 +14,7 @@ import {
 } from '../../../sim-core/teaching/answer.ts';
 import { fullName, isNamed } from '../../../sim-core/teaching/pack.ts';
 import { unpackText } from '../../../sim-core/teaching/packed-text.ts';
-import { writeSketchLink } from '../../../sim-core/sketches/link.ts';
+import { writeSketchLink } from '../../../sim-core/sketches/notation/link.ts';
 import { readAnswersInLink } from '../../../sim-core/teaching/read-answers.ts';
 import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';

@@ -1,7 +1,7 @@
 /** Course editor. Edits the title and the steps, and offers ways to share the course. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { MAX_LENGTHS } from '../../../sim-core/teaching/pack.ts';
 import { SaveButton, StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { Button } from '../../ui/controls/Button.tsx';

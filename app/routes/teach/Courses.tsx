@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { COURSES } from '../../../scenarios/courses/all.ts';
 import { SEMESTER } from '../../../scenarios/courses/semester.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { course, leaveCourse } from '../../session/course.ts';
 import { Button } from '../../ui/controls/Button.tsx';

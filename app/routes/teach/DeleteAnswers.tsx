@@ -1,6 +1,6 @@
 /** The buttons that delete one course's answers, as on a shared device, and bring them back. */
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { deleteAnswers, joinsTexts, undoDeletion } from '../../session/answers/delete-answers.ts';

@@ -1,6 +1,6 @@
 /** The storage warning for opened courses. */
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { SaveButton, StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { countUnreadable, packFiles, packs, unsavedPacks } from '../../session/courses/packs.ts';
 import { savePack } from './editor/save-course.ts';

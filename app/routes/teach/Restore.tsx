@@ -4,7 +4,7 @@
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { ChallengeAnswer } from '../../../sim-core/teaching/answer.ts';
 import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';

@@ -4,7 +4,7 @@
  */
 import { useId, useState } from 'react';
 import { useStore } from 'zustand';
-import { count, formatList } from '../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../sim-core/base/text/format.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import {
   writeAnswersLink,

@@ -1,5 +1,5 @@
 /** The user's answers and name, in browser storage. */
-import { getFields, isObject, type Fields } from '../../../sim-core/base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../sim-core/base/text/fields.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type {
   AnswerOrigin,

@@ -1,6 +1,6 @@
 /** Notes and finds the answers about a sketch that this browser has shown. */
-import { listCells, stateAnswer } from '../../../sim-core/sketches/answer-key.ts';
-import { isSetting, splitRows } from '../../../sim-core/sketches/rows.ts';
+import { listCells, stateAnswer } from '../../../sim-core/sketches/notation/answer-key.ts';
+import { isSetting, splitRows } from '../../../sim-core/sketches/notation/rows.ts';
 import type { SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
 import { getTextTopic, noteShown, wasShown, type CoursePlace } from './shown-answers.ts';
 

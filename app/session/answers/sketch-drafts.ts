@@ -1,5 +1,5 @@
 /** Replies to sketches, stored as they are typed. A course keeps checked ones as its answers. */
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 import { hashText, hex } from '../../../sim-core/base/hash.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { Replies, Reply } from '../../../sim-core/sketches/mark.ts';

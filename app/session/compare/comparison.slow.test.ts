@@ -1,7 +1,7 @@
 /** Loading, updating and cancelling the compared run, and its errors. */
 import { beforeEach, expect, it, vi } from 'vitest';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
-import type { RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../../sim-core/run/display/display-run.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { findStoryView } from '../../model/run/story-view.ts';

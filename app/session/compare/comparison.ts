@@ -1,7 +1,7 @@
 /** Run comparison. This module loads when a comparison is first needed (`pair-view.ts`). */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { isExtended, withoutExtension } from '../../../sim-core/lesson/edited-end.ts';
-import type { RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../../sim-core/run/display/display-run.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { TimedRun } from '../../model/axis/axis.ts';
 import { getViewEnd, type TimeView } from '../../model/axis/view.ts';

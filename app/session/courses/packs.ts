@@ -1,6 +1,6 @@
 /** Courses opened on this device. Each is stored as the text of its file and parsed like one. */
 import { COURSES } from '../../../scenarios/courses/all.ts';
-import { decodeFileText } from '../../../sim-core/base/file-text.ts';
+import { decodeFileText } from '../../../sim-core/base/text/file-text.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
 import { unpackText } from '../../../sim-core/teaching/packed-text.ts';
 import {

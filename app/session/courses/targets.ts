@@ -4,10 +4,10 @@ import { CARDS } from '../../../scenarios/cards.ts';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import { LIVE_CARDS } from '../../../scenarios/live-cards.ts?data';
 import { MODEL_CARDS } from '../../../scenarios/models/model-cards.ts?data';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
-import { isModelId } from '../../../sim-core/lesson/model-id.ts';
+import { isModelId } from '../../../sim-core/spec/model-id.ts';
 import { writeAssignmentLink, writeProtocolLink } from '../../../sim-core/teaching/code-step.ts';
 import {
   isView,

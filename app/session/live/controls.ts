@@ -1,5 +1,5 @@
 /** Controls of the live run: actions, playback, rewind and undo. They take effect in order. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';

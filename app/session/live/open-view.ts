@@ -1,7 +1,7 @@
 /** Live views as recordings, so that the lab's panels can show them. */
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import { classifyConflict } from '../../../sim-core/checkers/claim.ts';
+import { classifyConflict } from '../../../sim-core/checkers/claims/claim.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import { GrowingSpans } from '../../../sim-core/run/live/growing-spans.ts';
 import { GrowingTables } from '../../../sim-core/run/live/growing-tables.ts';

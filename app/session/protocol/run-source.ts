@@ -2,8 +2,8 @@
 import { err, ok, type Problem, type Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
-import type { RunPayload } from '../../../sim-core/run/display-run.ts';
-import { findSteps } from '../../../sim-core/run/steps.ts';
+import type { RunPayload } from '../../../sim-core/run/display/display-run.ts';
+import { findSteps } from '../../../sim-core/spec/steps.ts';
 import { findPackingError, packCode, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import { hasOldRules } from '../../../sim-core/spec/protocol-link.ts';
 import type { PartialSpec } from '../../../sim-core/spec/schema.ts';

@@ -1,5 +1,5 @@
 /** Reads a protocol's file that the user has chosen or dropped. */
-import { decodeFileText } from '../../../sim-core/base/file-text.ts';
+import { decodeFileText } from '../../../sim-core/base/text/file-text.ts';
 import { findSizeError, MAX_BUNDLE_BYTES } from '../../../sim-core/spec/protocol-source.ts';
 import { trackWork } from '../../ui/page/loads.ts';
 import { current } from '../current.ts';

@@ -1,6 +1,6 @@
 /** The page's end of the worker that reads files. */
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
-import type { Imported } from '../../../sim-core/formats/imports/open.ts';
+import type { Imported } from '../../../sim-core/formats/open/open.ts';
 import { FetchError, trackPending } from '../../ui/page/loads.ts';
 import type { ImportRequest, ImportResponse } from '../../worker/imports/messages.ts';
 import { imports } from './import-state.ts';

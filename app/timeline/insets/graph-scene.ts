@@ -3,7 +3,7 @@
  * vertex moves during playback. In a single row, edges to the right arc above the vertices and
  * edges to the left arc below them, which keeps opposite edges apart.
  */
-import { shorten } from '../../../sim-core/base/packed.ts';
+import { shorten } from '../../../sim-core/conventions/packed.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { between, boxAround, type Point } from '../../model/canvas/geometry.ts';
 import { memoize } from '../../ui/page/memoize.ts';

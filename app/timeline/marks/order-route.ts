@@ -15,7 +15,7 @@
  * Y even though Y ended before X began. The points are then clamped to their bars, and the path may
  * run backwards.
  */
-import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/claims/evidence.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Box } from '../../model/canvas/geometry.ts';

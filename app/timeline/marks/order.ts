@@ -3,7 +3,7 @@
  * through the gaps between bars and lanes. The line ends at the step that cannot come next, if
  * there is one.
  */
-import type { StuckOperation } from '../../../sim-core/checkers/evidence.ts';
+import type { StuckOperation } from '../../../sim-core/checkers/claims/evidence.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import {
   getCornerRadius,

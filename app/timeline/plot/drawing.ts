@@ -5,7 +5,7 @@
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Tone, DisplayVerdict } from '../../model/text/tone.ts';
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
-import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/claims/evidence.ts';
 import { relation, type LightCone } from '../../../sim-core/trace/causality.ts';
 import { getExecutions } from '../../model/trace-index/executions.ts';
 import { requestEvents } from '../../model/trace-index/requests.ts';

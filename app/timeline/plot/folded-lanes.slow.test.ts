@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
-import { runForDisplay } from '../../../sim-core/run/display-run.ts';
+import { runForDisplay } from '../../../sim-core/run/display/display-run.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { getFrames } from '../../model/figure/frames/frames.ts';
 import { openFrame } from '../../model/figure/frames/open-frame.ts';

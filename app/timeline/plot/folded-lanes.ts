@@ -2,7 +2,7 @@
  * Folding of a figure's unused lanes. The overview of a story removes them. Its frames, and a
  * figure without frames, keep a thin line for each.
  */
-import { formatList } from '../../../sim-core/base/format.ts';
+import { formatList } from '../../../sim-core/base/text/format.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { TimeScale } from '../../model/axis/axis.ts';
 import type { TimeView } from '../../model/axis/view.ts';

@@ -1,5 +1,5 @@
 /** Omitted marks. During layout, each mark records the items in view that it does not draw. */
-import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../sim-core/base/text/format.ts';
 import { formatListOrNone } from '../../../sim-core/lesson/resolve.ts';
 
 export interface Omission {

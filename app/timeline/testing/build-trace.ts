@@ -2,7 +2,7 @@
 import type { Instant } from '../../../sim-core/base/time.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { recordTrace } from '../../../sim-core/trace/record.ts';
+import { recordTrace } from '../../../sim-core/trace/recorder/record.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { getTraceIndex, type TraceIndex } from '../../model/trace-index/trace-index.ts';

@@ -9,7 +9,7 @@ import { SAMPLE, sampleRun } from '../../testing/sample-run.ts';
 import { computeLayout } from '../layout.ts';
 import { DEFAULT_DISPLAY } from '../plot/drawing.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { shrink } from '../../../sim-core/explore/shrink.ts';
+import { shrink } from '../../../sim-core/explore/shrink/shrink.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 
 /** Returns a run in which the user drops one message. */

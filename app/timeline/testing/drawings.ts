@@ -1,5 +1,5 @@
 /** Fixtures for what a protocol draws with `me.draw`. */
-import type { Drawing } from '../../../sim-core/kernel/drawing.ts';
+import type { Drawing } from '../../../sim-core/kernel/parts/drawing.ts';
 import { buildTrace, type EventSpec } from './build-trace.ts';
 import type { Fixture } from './fixtures.ts';
 

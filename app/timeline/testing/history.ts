@@ -5,7 +5,7 @@
  *     B  ───────[ write 2 ]───────────────
  *     C  ───[ write 3   unknown ┊──────────
  */
-import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
+import type { EvidenceOrder } from '../../../sim-core/checkers/claims/evidence.ts';
 import { buildTrace, buildIndex, type EventSpec } from './build-trace.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 

@@ -6,7 +6,7 @@
 import { xorshiftRng } from './xorshift.ts';
 import type { Instant } from '../../../sim-core/base/time.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
-import { recordTrace, type TraceRecorder } from '../../../sim-core/trace/record.ts';
+import { recordTrace, type TraceRecorder } from '../../../sim-core/trace/recorder/record.ts';
 import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
 
 export interface SyntheticOptions {

@@ -5,7 +5,7 @@ import { describeUnreadable } from '../../../grading/downloads/warnings.ts';
 import { CATALOGUE } from '../../../scenarios/catalogue.ts';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import { loadScenariosFor } from '../../../scenarios/load.ts';
-import { quoteArgument } from '../../../sim-core/base/shell.ts';
+import { quoteArgument } from '../../../sim-core/base/text/shell.ts';
 import { packCode } from '../../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { gradeInWorkers } from '../grade-in-workers.ts';

@@ -1,6 +1,6 @@
 /** Tells a class's download from a trace, by content. */
 import { readDownload } from '../../../grading/downloads/read-download.ts';
-import { detectFile } from '../../../sim-core/formats/imports/find-input.ts';
+import { detectFile } from '../../../sim-core/formats/open/find-input.ts';
 import type { Refusal } from '../../../sim-core/formats/imports/refusals.ts';
 import { toInputFile } from '../imports/input-file.ts';
 import { listItems } from './list-items.ts';

@@ -3,11 +3,7 @@
  * so that the readers load on demand and the page can cancel them by terminating it.
  */
 import type { Result } from '../../../sim-core/base/result.ts';
-import {
-  openFiles,
-  type Imported,
-  type OpenedFiles,
-} from '../../../sim-core/formats/imports/open.ts';
+import { openFiles, type Imported, type OpenedFiles } from '../../../sim-core/formats/open/open.ts';
 import type { ReportProgress } from '../../../sim-core/formats/imports/source.ts';
 import type { Schedule } from '../../../sim-core/trace/annotation-columns.ts';
 import { getBuffers } from '../../../sim-core/trace/columns.ts';

@@ -1,6 +1,6 @@
 /** Messages between the page and the worker that reads files. */
 import type { ManualLink } from '../../../sim-core/base/result.ts';
-import type { Imported } from '../../../sim-core/formats/imports/open.ts';
+import type { Imported } from '../../../sim-core/formats/open/open.ts';
 import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 
 /** A worker serves one set of files. A later request reuses what the worker has parsed. */

@@ -16,7 +16,7 @@ import {
 import { Usage } from './demand/usage.ts';
 import { isSetter, listMembers } from '../../../sim-core/authoring/source/usage/syntax.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
-import { usesMachine } from '../../../sim-core/base/machine-file.ts';
+import { usesMachine } from '../../../sim-core/conventions/machine-file.ts';
 import { MAIN } from '../../../sim-core/spec/protocol-source.ts';
 import { Effects } from './effects.ts';
 import { printFile } from './print.ts';

@@ -4,7 +4,7 @@
  */
 import { expect } from 'vitest';
 import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
-import { toSeedSpec } from '../../../sim-core/run/example.ts';
+import { toSeedSpec } from '../../../sim-core/run/steps/example.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { readCarried } from '../../../sim-core/spec/read-carried.ts';
 import { readSource } from '../../protocol/read-source.ts';

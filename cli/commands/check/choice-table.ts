@@ -2,7 +2,7 @@
  * A lesson's outcome table as text. Each row is a choice of the parameter, each column is a
  * variant, and each cell is the rate at which the claim was violated.
  */
-import { formatRate } from '../../../sim-core/base/format.ts';
+import { formatRate } from '../../../sim-core/base/text/format.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { formatBlock, type Terminal } from '../../terminal.ts';

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { loadSource } from '../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../sim-core/testing/authoring/user-protocol.ts';
 import { loadProtocolArguments } from '../../protocol/arguments.ts';
 import { checkProtocols } from '../check.ts';
 

@@ -1,12 +1,12 @@
 /** Text output of `lightcone check` for lessons. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { describeVerdict } from '../../describe-verdict.ts';
 import { alignRows, indent, type Ink, type Terminal } from '../../terminal.ts';
 import { formatChoiceTable } from './choice-table.ts';
-import { describeCoverageLimits } from '../../../sim-core/lesson/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/words/describe-budgets.ts';
 
 /**
  * Formats one section per variant, with a row per claim and a note on coverage. All sections use

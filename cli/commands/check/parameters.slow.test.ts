@@ -5,7 +5,11 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import * as library from '../../../package/index.ts';
 import { chooseShare } from '../../../sim-core/testing/depth.ts';
-import { getVerdict, replayLink, toSource } from '../../../sim-core/testing/user-protocol.ts';
+import {
+  getVerdict,
+  replayLink,
+  toSource,
+} from '../../../sim-core/testing/authoring/user-protocol.ts';
 import { runLightcone } from '../../testing/command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-parameters-'));

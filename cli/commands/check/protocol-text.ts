@@ -1,7 +1,7 @@
 /** Text output of `lightcone check ./mine.ts`: a section for each variant, and then the summary. */
-import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
-import { capitalise, count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { CALLS_RETURN } from '../../../sim-core/conventions/calls-return.ts';
+import { capitalise, count, formatList, formatNumber } from '../../../sim-core/base/text/format.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import type { AnswerRow, CheckRow, ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
 import { MAX_USAGE_SEEDS } from '../../../sim-core/lesson/coverage.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
@@ -16,8 +16,8 @@ import {
 import { formatBlock, formatFacts, type Fact, type Ink, type Terminal } from '../../terminal.ts';
 import { replaceLongLink } from './long-link.ts';
 import { describeThrow, formatSummary, type CheckedProtocols } from './summary.ts';
-import { describeBudgets } from '../../../sim-core/lesson/describe-budgets.ts';
-import { describeCoverageLimits } from '../../../sim-core/lesson/describe-budgets.ts';
+import { describeBudgets } from '../../../sim-core/lesson/words/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/words/describe-budgets.ts';
 
 export function formatCheck(all: CheckedProtocols, isStrict: boolean, terminal: Terminal): string {
   const hasSeveral = all.checked.length + all.refused.length > 1;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { toSource } from '../../../sim-core/testing/user-protocol.ts';
+import { toSource } from '../../../sim-core/testing/authoring/user-protocol.ts';
 import { loadProtocolArguments } from '../../protocol/arguments.ts';
 import { checkProtocols } from '../check.ts';
 

@@ -1,5 +1,5 @@
 /** Opens the jobs of `check`, and runs them on the thread pool. */
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { CheckPart, CheckTask } from '../../../sim-core/jobs/check.ts';
 import { openJob, type OpenJob } from '../../../sim-core/jobs/execute.ts';

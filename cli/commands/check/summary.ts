@@ -1,8 +1,8 @@
 /** The end of `check`'s text for protocols. It separates what was checked from the rest. */
-import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
-import { count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
-import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { CALLS_RETURN } from '../../../sim-core/conventions/calls-return.ts';
+import { count, formatList, formatNumber } from '../../../sim-core/base/text/format.ts';
+import { NO_ERRORS } from '../../../sim-core/conventions/no-errors.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { describeLine, toLineNumber } from '../../../sim-core/base/source-line.ts';
 import { isClaimError } from '../../../sim-core/lesson/bug.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';

@@ -1,8 +1,8 @@
 /** The exit code of `lightcone explore`, for a search and for seeds alike. */
-import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
-import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
-import { formatList } from '../../../sim-core/base/format.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { CALLS_RETURN } from '../../../sim-core/conventions/calls-return.ts';
+import { NO_ERRORS } from '../../../sim-core/conventions/no-errors.ts';
+import { formatList } from '../../../sim-core/base/text/format.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import type { Finding, SearchResult } from '../../../sim-core/reports/search.ts';
 import { isObservationInSearch } from '../../../sim-core/lesson/observation.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';

@@ -1,12 +1,12 @@
 /** `explore --liveness` on the duelling Paxos proposers, on other lessons and on models. */
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { startMinimizing } from '../../../sim-core/explore/minimize.ts';
+import { startMinimizing } from '../../../sim-core/explore/shrink/minimize.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { chooseShare } from '../../../sim-core/testing/depth.ts';
-import { getVerdict, unwrap } from '../../../sim-core/testing/user-protocol.ts';
+import { getVerdict, unwrap } from '../../../sim-core/testing/authoring/user-protocol.ts';
 import { explore } from '../explore.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };

@@ -1,14 +1,14 @@
 /** `lightcone explore --liveness`: the search for livelocks, and its output as text or JSON. */
 import { assert } from '../../../sim-core/base/assert.ts';
-import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { formatList, formatNumber } from '../../../sim-core/base/text/format.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import { describeFinding, FAIRNESS } from '../../../sim-core/reports/liveness.ts';
 import type { LivenessFinding, LivenessReport } from '../../../sim-core/reports/liveness.ts';
 import { isObservation } from '../../../sim-core/lesson/observation.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { getLivenessModel, type MinimalModel } from '../../../sim-core/lesson/scenario.ts';
-import { replayExample } from '../../../sim-core/run/example.ts';
+import { replayExample } from '../../../sim-core/run/steps/example.ts';
 import { writeRunLink } from '../../../sim-core/spec/link.ts';
 import type { Arguments } from '../../arguments.ts';
 import { inputError, toJson, type CommandResult } from '../../command-result.ts';

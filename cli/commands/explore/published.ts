@@ -1,5 +1,5 @@
 /** A model's published state count, and the command that reproduces it. */
-import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
+import { formatList, formatNumber } from '../../../sim-core/base/text/format.ts';
 import { findPublished, type StateCount } from '../../../sim-core/lesson/published.ts';
 import { toParameters, type ExploreRequest, type SearchTarget } from './request.ts';
 

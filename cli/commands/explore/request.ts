@@ -2,13 +2,13 @@
 import { MODELS } from '../../../scenarios/models/all.ts';
 import { MAX_SIZE } from '../../../scenarios/models/define/model.ts';
 import { toScenario } from '../../../scenarios/models/to-scenario.ts';
-import { suggest } from '../../../sim-core/base/nearest.ts';
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { suggest } from '../../../sim-core/base/text/nearest.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
 import type { JobRequest } from '../../../sim-core/jobs/schemas.ts';
 import { MEGABYTE, type Growth, type SearchOptions } from '../../../sim-core/reports/search.ts';
 import { FAULT_BUDGETS, type Budgets } from '../../../sim-core/lesson/budgets.ts';
-import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
+import { whyNotModelChecked } from '../../../sim-core/run/display/claim-coverage.ts';
 import {
   findScenario,
   getConfiguration,
@@ -18,7 +18,7 @@ import {
 import type { Scenario, MinimalModel, Parameters } from '../../../sim-core/lesson/scenario.ts';
 import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
 import { DEFAULT_CHECK_STATES } from '../../../sim-core/lesson/coverage.ts';
-import { isModelId } from '../../../sim-core/lesson/model-id.ts';
+import { isModelId } from '../../../sim-core/spec/model-id.ts';
 import { fixParameters } from '../../../sim-core/run/fix-parameters.ts';
 import { parseSpec } from '../../../sim-core/spec/schema.ts';
 import type { Settings } from '../../../sim-core/spec/spec.ts';

@@ -1,19 +1,19 @@
 /** `lightcone explore <id> --seeds n`: samples n runs and reports verdicts and state coverage. */
-import { formatNumber } from '../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../sim-core/base/text/format.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import type { ClaimTally } from '../../../sim-core/reports/sample.ts';
 import { RUNS_PER_POINT, type CoverageReport } from '../../../sim-core/reports/search.ts';
 import { describeObservation, isObservation } from '../../../sim-core/lesson/observation.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
-import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
+import type { VerdictFlags } from '../../../sim-core/lesson/words/verdict-flags.ts';
 import { inputError, toJson, type CommandResult } from '../../command-result.ts';
 import { describeVerdict } from '../../describe-verdict.ts';
 import { formatBlock, formatTable, withProgress, type Terminal } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { toSubject } from './request.ts';
 import type { ExploreContext } from './states.ts';
-import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
+import { CALLS_RETURN } from '../../../sim-core/conventions/calls-return.ts';
 
 /** The coverage curve has one row per thousand runs. Beyond this limit, rows are merged. */
 const MAX_ROWS = 20;

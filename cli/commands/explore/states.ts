@@ -1,12 +1,12 @@
 /** Output of a state search, as text or JSON. */
 import { findWideModels } from '../../../scenarios/models/wide/all.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
-import { formatList, count, formatNumber } from '../../../sim-core/base/format.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { formatList, count, formatNumber } from '../../../sim-core/base/text/format.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { getDetails } from '../../../sim-core/base/result.ts';
 import type { JobResult } from '../../../sim-core/jobs/schemas.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
-import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim.ts';
+import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claims/claim.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import {
   describeContinuation,
@@ -22,16 +22,16 @@ import { MEGABYTE, MAX_BYTES } from '../../../sim-core/reports/search.ts';
 import type { Finding, SearchReport } from '../../../sim-core/reports/search.ts';
 import { type Budgets, isMessage } from '../../../sim-core/lesson/budgets.ts';
 import type { Timing } from '../../../sim-core/lesson/check-row.ts';
-import { isModelId } from '../../../sim-core/lesson/model-id.ts';
-import { getStoredDoubts } from '../../../sim-core/run/claim-coverage.ts';
+import { isModelId } from '../../../sim-core/spec/model-id.ts';
+import { getStoredDoubts } from '../../../sim-core/run/display/claim-coverage.ts';
 import { writeRunLink } from '../../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import {
   describeObservation,
   isObservationInSearch,
 } from '../../../sim-core/lesson/observation.ts';
-import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
-import { findTiming, replayExample } from '../../../sim-core/run/example.ts';
+import type { VerdictFlags } from '../../../sim-core/lesson/words/verdict-flags.ts';
+import { findTiming, replayExample } from '../../../sim-core/run/steps/example.ts';
 import { toJson, type CommandResult } from '../../command-result.ts';
 import { describeVerdict } from '../../describe-verdict.ts';
 import {
@@ -48,7 +48,7 @@ import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code
 import {
   describeModelBudgets,
   describeDisabledMessages,
-} from '../../../sim-core/lesson/describe-budgets.ts';
+} from '../../../sim-core/lesson/words/describe-budgets.ts';
 
 type SearchOutcome = SearchReport & Pick<JobResult<'explore'>, 'symmetric'>;
 

@@ -1,8 +1,8 @@
 /** Output of a swarm, as text or JSON. It is the same for any number of cores and shards. */
-import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
-import { count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
-import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
+import { NO_ERRORS } from '../../../sim-core/conventions/no-errors.ts';
+import { count, formatList, formatNumber } from '../../../sim-core/base/text/format.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
+import type { ClaimKind } from '../../../sim-core/checkers/claims/claim.ts';
 import type { JobResult } from '../../../sim-core/jobs/schemas.ts';
 import { describeParameters, MEGABYTE } from '../../../sim-core/reports/search.ts';
 import {
@@ -20,15 +20,15 @@ import {
   type SwarmTally,
 } from '../../../sim-core/reports/swarm.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
-import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
-import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
+import type { VerdictFlags } from '../../../sim-core/lesson/words/verdict-flags.ts';
+import { whyNotModelChecked } from '../../../sim-core/run/display/claim-coverage.ts';
 import { toJson, type CommandResult } from '../../command-result.ts';
 import { formatFacts, type Fact, formatBlock } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { buildClaimReport, formatCounterexample } from './states.ts';
 import type { Counterexample, ExploreContext } from './states.ts';
 import type { SwarmRequest } from './swarm.ts';
-import { describeModelBudgets } from '../../../sim-core/lesson/describe-budgets.ts';
+import { describeModelBudgets } from '../../../sim-core/lesson/words/describe-budgets.ts';
 
 export interface SwarmReportContext extends Omit<ExploreContext, 'asked'> {
   readonly asked: SwarmRequest;

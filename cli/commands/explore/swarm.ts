@@ -1,7 +1,7 @@
 /** `lightcone explore <id> --swarm`: many different searches, on all cores or in shards. */
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
-import { MAX_SEED } from '../../../sim-core/base/rng.ts';
+import { MAX_SEED } from '../../../sim-core/base/random/rng.ts';
 import { openJob } from '../../../sim-core/jobs/execute.ts';
 import type { Shard } from '../../../sim-core/jobs/job.ts';
 import { MEGABYTE } from '../../../sim-core/reports/search.ts';

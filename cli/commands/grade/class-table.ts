@@ -21,7 +21,7 @@ import {
   SYMBOLS,
   type MarkLabel,
 } from '../../../grading/class/summary.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/base/engine-format.ts';
 import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
 

@@ -10,7 +10,7 @@ import {
 import { hasAddress, hasSubmissionLink } from '../../../grading/downloads/readers/links.ts';
 import { countShared } from '../../../grading/downloads/readers/paths.ts';
 import { isPlatformName } from '../../../grading/downloads/owners/platforms.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { findPackedAnswers } from '../../../sim-core/teaching/read-answers.ts';
 import { describeReadError, isFile } from '../../input.ts';
 import { matchPaths } from '../../wildcard.ts';

@@ -4,7 +4,7 @@ import { summarizeMutants } from '../../../grading/mutants/report.ts';
 import type { MutantReport, Survivor } from '../../../grading/mutants/report.ts';
 import { testGrader } from '../../../grading/mutants/test-grader.ts';
 import type { AssignmentOrigin, GradeAll } from '../../../grading/task.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { errIn } from '../../../sim-core/base/result.ts';
 import type { GradeOptions } from '../../../sim-core/teaching/code-grade.ts';
 import type { Arguments } from '../../arguments.ts';

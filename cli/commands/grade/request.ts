@@ -1,6 +1,6 @@
 /** The arguments of `grade`: what the class is graded against, and with which limits. */
 import type { Subject } from '../../../grading/class/request.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import type { GradeOptions } from '../../../sim-core/teaching/code-grade.ts';
 import { readArguments, readCount, readStateLimit, type Arguments } from '../../arguments.ts';

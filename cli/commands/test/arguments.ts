@@ -5,7 +5,7 @@ import {
   toFlagName,
   type Settings,
 } from '../../../programs/settings.ts';
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { readArguments, type Arguments } from '../../arguments.ts';
 import { getOptions } from '../../command-options.ts';

@@ -4,8 +4,8 @@ import { mergeParts, toReport, type TestPart } from '../../../programs/report.ts
 import { HARD_SEED, nameSeed } from '../../../programs/run/hard-plan.ts';
 import type { Settings } from '../../../programs/settings.ts';
 import { getItem } from '../../../sim-core/base/checked.ts';
-import { capitalise, countLarge, formatNumber } from '../../../sim-core/base/format.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { capitalise, countLarge, formatNumber } from '../../../sim-core/base/text/format.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
 import type { ShardSet, ShardWork } from '../../shard-file.ts';
 import { formatFacts, formatTable, indent, type Fact, type Terminal } from '../../terminal.ts';

@@ -1,5 +1,5 @@
 /** The order of one student's submissions, and the doubts that the student's row shows. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { Submission } from './submissions.ts';
 
 /**

@@ -13,7 +13,7 @@
  *         :created_at: 2027-02-28 09:00:00.000000000 Z
  */
 import { binaryTag, defineScalarTag, FAILSAFE_SCHEMA, load, nullCoreTag } from 'js-yaml';
-import { decodeFileText } from '../../../sim-core/base/file-text.ts';
+import { decodeFileText } from '../../../sim-core/base/text/file-text.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { findOwner } from './columns.ts';
 import type { Owner } from './owner.ts';

@@ -1,6 +1,6 @@
 /** JSON and JSON Lines input: exports of forms, course platforms and chats. */
-import { isObject, type Fields } from '../../../sim-core/base/fields.ts';
-import { MAX_DEPTH, readJson } from '../../../sim-core/base/json-text.ts';
+import { isObject, type Fields } from '../../../sim-core/base/text/fields.ts';
+import { MAX_DEPTH, readJson } from '../../../sim-core/base/text/json-text.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { ANSWERS_FORMAT } from '../../../sim-core/teaching/submission.ts';
 import { findOwner, isNumberedTask } from './columns.ts';

@@ -1,5 +1,5 @@
 /** Link search: finds the submission links in a text, and reports other links. */
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
 import {
   readAnswersInLink,

@@ -1,7 +1,7 @@
 /** E-mail input. `postal-mime` decodes the parts of a mail, in the charsets that they declare. */
 import { strFromU8, strToU8 } from 'fflate';
 import PostalMime, { decodeWords, type Attachment } from 'postal-mime';
-import { decodeFileText, ENCODING_ERROR } from '../../../sim-core/base/file-text.ts';
+import { decodeFileText, ENCODING_ERROR } from '../../../sim-core/base/text/file-text.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { ENCODED_PART } from './text.ts';
 

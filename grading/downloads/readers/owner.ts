@@ -1,5 +1,5 @@
 /** The owner of a submission, as identified by its row, folder or chat message. */
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 
 /** Each field is omitted if it is unknown. The name that the student typed is not part of this. */
 export interface Owner {

@@ -3,7 +3,7 @@ import {
   decodeFileText,
   EMPTY_FILE_ERROR,
   ENCODING_ERROR,
-} from '../../../sim-core/base/file-text.ts';
+} from '../../../sim-core/base/text/file-text.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
 import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';

@@ -1,8 +1,8 @@
 /** Reading of a download's items. An archive is read in memory, and counts as a folder. */
-import { decodeFileText } from '../../../sim-core/base/file-text.ts';
-import { formatNumber } from '../../../sim-core/base/format.ts';
+import { decodeFileText } from '../../../sim-core/base/text/file-text.ts';
+import { formatNumber } from '../../../sim-core/base/text/format.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
+import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { err, type Problem } from '../../../sim-core/base/result.ts';
 import { PACK_FORMAT } from '../../../sim-core/teaching/pack.ts';
 import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';

@@ -1,5 +1,5 @@
 /** Tables of any origin: finds the header, and makes an entry of every row below it. */
-import { quoted } from '../../../sim-core/base/quoted.ts';
+import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import { classifyHeading, findOwner, isNumberedTask } from './columns.ts';
 import { readCells, type Entry } from './entry.ts';
 import { hasAddress, hasSubmissionLink } from './links.ts';

@@ -3,8 +3,8 @@
  * link. It only decodes text, and never fetches an address.
  */
 import { decodeHTMLStrict } from 'entities/decode';
-import { decodeBase64url } from '../../../sim-core/base/base64url.ts';
-import { decodeUtf8 } from '../../../sim-core/base/utf8.ts';
+import { decodeBase64url } from '../../../sim-core/base/text/base64url.ts';
+import { decodeUtf8 } from '../../../sim-core/base/text/utf8.ts';
 
 /** A forwarded link collects one layer per filter. */
 const MAX_LAYERS = 8;

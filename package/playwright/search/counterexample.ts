@@ -1,5 +1,5 @@
 /** The counterexample of a failed search: a shrunk run, told step by step. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import { isClaimError } from '../../../sim-core/lesson/bug.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
@@ -8,8 +8,8 @@ import {
   replayExample,
   runExample,
   writeExampleLink,
-} from '../../../sim-core/run/example.ts';
-import { findSteps } from '../../../sim-core/run/steps.ts';
+} from '../../../sim-core/run/steps/example.ts';
+import { findSteps } from '../../../sim-core/spec/steps.ts';
 import { writeRunLink } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { TestRun } from '../test-run.ts';

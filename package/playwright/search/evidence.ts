@@ -1,8 +1,8 @@
 /** The result of a search for each claim, and the seeded runs that every search includes. */
-import { countLarge } from '../../../sim-core/base/format.ts';
+import { countLarge } from '../../../sim-core/base/text/format.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import type { ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
-import { describeBudgets } from '../../../sim-core/lesson/describe-budgets.ts';
+import { describeBudgets } from '../../../sim-core/lesson/words/describe-budgets.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';

@@ -10,7 +10,7 @@ import {
   computeCoverage,
   getStoredDoubts,
   whyNotModelChecked,
-} from '../../../sim-core/run/claim-coverage.ts';
+} from '../../../sim-core/run/display/claim-coverage.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { unwrap } from '../../input-error.ts';
 import { MISSED_BUG, noProof, sampleClaims, SKIPPED, toProof } from './evidence.ts';

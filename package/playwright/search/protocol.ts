@@ -1,5 +1,5 @@
 /** The search of a user's protocol. It is the job of `lightcone check`, for one variant. */
-import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
+import { CALLS_RETURN } from '../../../sim-core/conventions/calls-return.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';

@@ -2,9 +2,9 @@
  * The search behind `toAlwaysHold` and `toAlwaysAvoid`. It returns a counterexample or a pass, and
  * throws if it has the evidence for neither.
  */
-import { borrowRealm } from '../../../sim-core/base/realm.ts';
-import { count, countLarge, formatList } from '../../../sim-core/base/format.ts';
-import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
+import { borrowRealm } from '../../../sim-core/conventions/realm.ts';
+import { count, countLarge, formatList } from '../../../sim-core/base/text/format.ts';
+import { NO_ERRORS } from '../../../sim-core/conventions/no-errors.ts';
 import { JOB_SCHEMAS } from '../../../sim-core/jobs/schemas.ts';
 import { forbidsErrors } from '../../../sim-core/lesson/bug.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';

@@ -1,6 +1,6 @@
 /** Saved tests in Vitest: written as the page writes them, and run with the strict fixture. */
 import { expect } from 'vitest';
-import { toNotApplied } from '../../../sim-core/lesson/describe-fault.ts';
+import { toNotApplied } from '../../../sim-core/lesson/words/describe-fault.ts';
 import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
 import { listAccidents } from '../../../sim-core/run/live/accidents.ts';
 import { writeSavedTest } from '../../../sim-core/run/live/saved-test.ts';

@@ -1,5 +1,5 @@
 /** Clusters in memory. Each is correct if its nodes share their state, and wrong otherwise. */
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { listSteps } from '../../../sim-core/checkers/transactions/steps.ts';
 import { createLinearizableStore } from '../../services/key-value.ts';

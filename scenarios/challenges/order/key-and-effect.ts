@@ -1,12 +1,12 @@
 /** Ordering challenge. The server may crash between any two steps, and the client retries. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
-import { at, when } from '../../../sim-core/kernel/script.ts';
+import { at, when } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { rpcClient, rpcStepServer, type ServerStep } from '../../rpc/protocol/index.ts';
 import { neverExecuted, noneExecutedTwice } from '../../rpc/protocol/retry-claims.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createTileChallenge } from '../../../sim-core/teaching/grade.ts';
-import { holds, violated, type Claim } from '../../../sim-core/checkers/claim.ts';
+import { holds, violated, type Claim } from '../../../sim-core/checkers/claims/claim.ts';
 import { lesson as executedTwice } from '../../rpc/lessons/executed-twice/lesson.ts';
 import { FAMILY } from '../../rpc/family.ts';
 import { connectAtOnce } from '../../rpc/lessons/reductions.ts';

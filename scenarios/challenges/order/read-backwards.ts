@@ -6,7 +6,7 @@ import { storeClient, storeServer } from '../../store/protocol/index.ts';
 import { tornPairAccepted } from '../../store/protocol/claims/pair-claims.ts';
 import { THE_PAIR } from '../../store/protocol/programs/read-pair.ts';
 import { takeSteps, type ReadValues, type Step } from '../../store/protocol/programs/steps.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';
 import { createTileChallenge, gradeUnsolved } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../store/family.ts';

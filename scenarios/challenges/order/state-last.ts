@@ -2,9 +2,9 @@
  * Ordering challenge. Two processes access a new query, and the first one writes its state and
  * transition rules.
  */
-import { ratio } from '../../../sim-core/base/integers.ts';
+import { ratio } from '../../../sim-core/base/random/integers.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
-import { when } from '../../../sim-core/kernel/script.ts';
+import { when } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { isAccepted } from '../../queries/protocol/claims/claims.ts';
 import { flowRedis, query, type MachinePiece } from '../../queries/protocol/index.ts';

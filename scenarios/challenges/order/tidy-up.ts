@@ -1,6 +1,11 @@
 /** Ordering challenge. A writer publishes new pairs while a reader looks up the newest one. */
-import { holds, violated, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import {
+  holds,
+  violated,
+  type Claim,
+  type Judgement,
+} from '../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import { storeClient, storeServer } from '../../store/protocol/index.ts';
 import { takeSteps, type Step } from '../../store/protocol/programs/steps.ts';
 import { gradeRule, type Trial, type Feedback } from '../../../sim-core/teaching/grade-rule.ts';

@@ -2,9 +2,9 @@
  * Repair challenge. A client abandons requests while the server is down, and then receives replies
  * to old requests.
  */
-import { ratio } from '../../../sim-core/base/integers.ts';
+import { ratio } from '../../../sim-core/base/random/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
-import { at, when } from '../../../sim-core/kernel/script.ts';
+import { at, when } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { rpcClient, rpcServer, type ClientOptions } from '../../rpc/protocol/index.ts';
 import { lateReplyTaken, sentAfterGivingUp } from '../../rpc/protocol/retry-claims.ts';

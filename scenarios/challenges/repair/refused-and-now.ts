@@ -3,7 +3,7 @@
  * writes.
  */
 import { seconds } from '../../../sim-core/base/time.ts';
-import type { Part } from '../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits, type Path } from '../../shared/program/index.ts';
 import { storeClient, storeServer } from '../../store/protocol/index.ts';
 import type { StoreResult } from '../../store/protocol/nodes/messages.ts';

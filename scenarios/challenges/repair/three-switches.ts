@@ -1,10 +1,10 @@
 /** Repair challenge. An entry is used as a lock while owners crash and replies are lost. */
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 import type { Beat } from '../../../sim-core/lesson/lesson.ts';
 import { forEachClient } from '../../store/lessons/two-clients.ts';
-import { ratio } from '../../../sim-core/base/integers.ts';
+import { ratio } from '../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { when } from '../../../sim-core/kernel/script.ts';
+import { when } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, THAT_NODE } from '../../../sim-core/network/faults.ts';
 import { storeClient, storeServer } from '../../store/protocol/index.ts';
 import {

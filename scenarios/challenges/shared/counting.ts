@@ -2,9 +2,9 @@
  * Shared counter setup. The counter starts at 10 and two clients each add one, so it must end at
  * 12.
  */
-import { formatList } from '../../../sim-core/base/format.ts';
-import { holds, violated, type Claim } from '../../../sim-core/checkers/claim.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { formatList } from '../../../sim-core/base/text/format.ts';
+import { holds, violated, type Claim } from '../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import type { Beat, Source } from '../../../sim-core/lesson/lesson.ts';
 import { forEachClient } from '../../store/lessons/two-clients.ts';
 

@@ -2,7 +2,7 @@
  * Scenarios built from a player's tiles or switches. They are not in the gallery. The grader runs
  * them and shows a run that fails.
  */
-import type { Claim } from '../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../sim-core/checkers/claims/claim.ts';
 import type { Family } from '../../../sim-core/lesson/family.ts';
 import type { Beat, Lesson, Source } from '../../../sim-core/lesson/lesson.ts';
 import type { Cluster, Scenario, MinimalModel } from '../../../sim-core/lesson/scenario.ts';

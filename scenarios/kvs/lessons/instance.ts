@@ -1,6 +1,6 @@
 /** Shared setup of the KVS lessons: the network of an instance and the KVS contract. */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import { CONTRACT } from '../protocol/claims/words/claim-words.ts';
 import type { Network, Rule } from '../../../sim-core/network/rules.ts';
 import type { Expectation, HeldValue } from '../../../sim-core/lesson/lesson.ts';

@@ -1,5 +1,5 @@
 /** Event patterns shared by this family's questions and stories. */
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 import type { Beat } from '../../../sim-core/lesson/lesson.ts';
 
 /** Matches a client updating its view of a value. */

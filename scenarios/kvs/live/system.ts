@@ -1,7 +1,7 @@
 /** A live Flux instance with its key-value store, and two clients at different brokers. */
 import { ERRNO } from '../../../sim-core/base/errno.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Claim } from '../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../sim-core/checkers/claims/claim.ts';
 import { TCP_NEVER_DUPLICATES, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import type { Command } from '../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../protocol/flux/index.ts';

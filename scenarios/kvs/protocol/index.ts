@@ -7,9 +7,9 @@
  * objects and namespaces. flux-core calls EOPNOTSUPP by its other name, ENOTSUP.
  */
 import type { AnyStateMachine } from 'xstate';
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
-import { definePart, type Part } from '../../../sim-core/kernel/part.ts';
+import { definePart, type Part } from '../../../sim-core/kernel/parts/part.ts';
 import { put } from './nodes/calls.ts';
 import { createFollowerMachine, createLeaderMachine, type KvsInit } from './nodes/kvs.machine.ts';
 import { PRIMARY } from './nodes/messages.ts';

@@ -5,9 +5,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { createMonitors } from '../../../sim-core/checkers/claim.ts';
-import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
-import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { createMonitors } from '../../../sim-core/checkers/claims/claim.ts';
+import type { TraceEvent } from '../../../sim-core/kernel/events/event.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import { heal, isolate, pause, resume } from '../../../sim-core/network/faults.ts';
 import { runTiny } from '../../../sim-core/testing/tiny.ts';
 import { fluxClient, fluxInstance, rankName } from './flux/index.ts';

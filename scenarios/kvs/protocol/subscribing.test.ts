@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { timedProgram } from '../../../sim-core/testing/timed.ts';
 import { runTiny } from '../../../sim-core/testing/tiny.ts';

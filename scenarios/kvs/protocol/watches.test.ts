@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
-import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { TraceEvent } from '../../../sim-core/kernel/events/event.ts';
+import { when, type ScriptedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import { runTiny } from '../../../sim-core/testing/tiny.ts';
 import { errorName, fluxClient, fluxInstance, invoke, start } from './flux/index.ts';
 import * as kvs from './nodes/calls.ts';

@@ -2,9 +2,14 @@
  * In-process locks: Python's `Lock` and `RLock`, the class `RWLock`, and three locks that fix its
  * problems. The threads of one node share them.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../../sim-core/kernel/part.ts';
+import {
+  defineNode,
+  definePart,
+  type NodeSpec,
+  type Part,
+} from '../../../sim-core/kernel/parts/part.ts';
 import type { Lock, LockRules } from './nodes/lock.ts';
 import { createLockMachine } from './nodes/lock.machine.ts';
 import { createMemoryMachine } from './nodes/memory.machine.ts';

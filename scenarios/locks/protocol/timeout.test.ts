@@ -1,6 +1,6 @@
 /** Timeout race: a thread times out after it was notified but before it runs. */
 import { expect, it } from 'vitest';
-import { readState, standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import { readState, standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import { createLockMachine } from './nodes/lock.machine.ts';
 import { LOCK } from './nodes/python.ts';
 

@@ -1,6 +1,6 @@
 /** Another thread takes the lock after a waiter was notified but before it runs. */
 import { expect, it } from 'vitest';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import { createLockMachine } from './nodes/lock.machine.ts';
 import { LOCK } from './nodes/python.ts';
 

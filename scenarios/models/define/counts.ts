@@ -7,7 +7,7 @@
  * - Stateright's count with symmetry (665) depends on its choice of representatives. There are 314
  *   equivalence classes.
  */
-import { searchAll } from '../../../sim-core/explore/states/search.ts';
+import { searchAll } from '../../../sim-core/explore/exhaustive/search.ts';
 import type { StateCount } from '../../../sim-core/lesson/published.ts';
 import type { Model } from './model.ts';
 

@@ -1,7 +1,7 @@
 /** The models' invariants stay true to their names when a node crashes. */
 import { expect, it } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { event, judgeEvents } from '../../../sim-core/testing/event-builder.ts';
+import { event, judgeEvents } from '../../../sim-core/testing/events/event-builder.ts';
 import { changRoberts } from '../chang-roberts.ts';
 import { lamportMutex } from '../lamport-mutex.ts';
 import { paxos } from '../paxos.ts';

@@ -3,9 +3,14 @@
  * state machine's state, so nodes emit a fact whenever the variable changes.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
-import { holds, violated, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
-import { toWitness, readFact } from '../../../sim-core/checkers/stated.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+import {
+  holds,
+  violated,
+  type Claim,
+  type Judgement,
+} from '../../../sim-core/checkers/claims/claim.ts';
+import { toWitness, readFact } from '../../../sim-core/checkers/claims/stated.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 
 /**
  * A variable's values by owner, which is usually a node. Owners that still have the initial value

@@ -6,7 +6,7 @@
  * The count depends on every detail, so a port keeps the specification's names, variables and
  * message semantics. An action that needs no message is a timer with the action's name.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';

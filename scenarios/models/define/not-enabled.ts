@@ -4,7 +4,7 @@
  * enabled, and the search discards that step. In a timed run the message is consumed, as if it had
  * been lost.
  */
-import { note } from '../../../sim-core/kernel/machine.ts';
+import { note } from '../../../sim-core/kernel/parts/machine.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 
 const NOTE_TEXT = 'not enabled';

@@ -2,11 +2,11 @@
  * Claims of the wide lease models. Fencing hides a broken lease, and a lease hides most broken
  * fencing, so each layer has a claim of its own.
  */
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { violated, type Claim, type ClaimInfo } from '../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../sim-core/checkers/first-breach.ts';
-import { readFact, toWitness } from '../../../sim-core/checkers/stated.ts';
+import { violated, type Claim, type ClaimInfo } from '../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../sim-core/checkers/claims/first-breach.ts';
+import { readFact, toWitness } from '../../../sim-core/checkers/claims/stated.ts';
 import { getWriter } from '../../locks/protocol/lease/nodes/claims.ts';
 import type { TokenChecks } from '../../locks/protocol/lease/index.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';

@@ -1,8 +1,13 @@
 /** Random faults for the wide lease models: those that leases tolerate on TCP connections. */
-import { ratio, uniformBelow, uniformBetween } from '../../../sim-core/base/integers.ts';
+import { ratio, uniformBelow, uniformBetween } from '../../../sim-core/base/random/integers.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import { at, when, type FaultDrawer, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
+import {
+  at,
+  when,
+  type FaultDrawer,
+  type ScriptedFault,
+} from '../../../sim-core/kernel/schedule/script.ts';
 import {
   crash,
   heal,

@@ -2,8 +2,8 @@
  * Lease renewer: a process that uses the Redis commands that the lesson's holder does not. It takes
  * a lock, renews it twice and releases it. It also releases after any failure, as Redlock does.
  */
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import { defineNode, type NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
+import { defineNode, type NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, type Path } from '../../shared/program/index.ts';
 import { redis, redisClient, type Command } from '../../shared/redis/index.ts';
 import { within } from '../../shared/vocabulary.ts';

@@ -1,6 +1,6 @@
 /** Wide models of leases and fencing: several processes take many turns under random faults. */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
-import type { FaultDrawer } from '../../../sim-core/kernel/script.ts';
+import type { FaultDrawer } from '../../../sim-core/kernel/schedule/script.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import type { Network, Rule } from '../../../sim-core/network/rules.ts';
 import {

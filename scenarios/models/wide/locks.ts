@@ -1,6 +1,6 @@
 /** Wide model of the in-process locks: three threads use every call, including wrong ones. */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
 import { deadlock, writerAlone } from '../../locks/protocol/claims/claims.ts';
 import { acquire, lock, process, release } from '../../locks/protocol/index.ts';
 import type { LockKind } from '../../locks/protocol/index.ts';

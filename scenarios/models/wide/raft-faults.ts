@@ -1,15 +1,15 @@
 /** Raft under random faults, with each group of extensions. Runs last for dozens of terms. */
-import { ratio } from '../../../sim-core/base/integers.ts';
+import { ratio } from '../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Claim, ClaimInfo } from '../../../sim-core/checkers/claim.ts';
-import { withEventFilter } from '../../../sim-core/checkers/event-filter.ts';
-import { linearizable } from '../../../sim-core/checkers/linearizable.ts';
+import type { Claim, ClaimInfo } from '../../../sim-core/checkers/claims/claim.ts';
+import { withEventFilter } from '../../../sim-core/checkers/claims/event-filter.ts';
+import { linearizable } from '../../../sim-core/checkers/linearizability/linearizable.ts';
 import { toAnyModel } from '../../../sim-core/checkers/models/all.ts';
 import { counter as counterModel } from '../../../sim-core/checkers/models/counter.ts';
-import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
-import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
+import { when, type ScriptedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { crash, heal, isolate, restart, THAT_NODE } from '../../../sim-core/network/faults.ts';
 import { safety } from '../../raft/protocol/claims/claims.ts';

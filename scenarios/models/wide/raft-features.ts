@@ -1,6 +1,6 @@
 /** Combinations of Raft's optional features. Every two features meet in at least one of them. */
-import { uniformBelow } from '../../../sim-core/base/integers.ts';
-import { keyedRng } from '../../../sim-core/base/rng.ts';
+import { uniformBelow } from '../../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../../sim-core/base/random/rng.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { RaftOptions } from '../../raft/protocol/index.ts';
 

@@ -3,12 +3,12 @@
  * four terms, which an unrestricted search cannot reach. These models fix the candidate of each
  * term and the servers that hear from it. The order and delay of all messages remain free.
  */
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Claim } from '../../../sim-core/checkers/claim.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
-import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { Claim } from '../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { raftServer, register, type RaftOptions } from '../../raft/protocol/index.ts';

@@ -1,8 +1,8 @@
 /** Wide models of Raft that the model checker searches completely. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { Claim } from '../../../sim-core/checkers/claim.ts';
-import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { Claim } from '../../../sim-core/checkers/claims/claim.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import {
   electionSafety,
   leaderCompleteness,

@@ -2,11 +2,11 @@
  * Random faults for long timed runs. A run is a series of windows. Each window is either a swarm
  * (`network/swarm.ts`) or a period in which single links fail and recover in quick succession.
  */
-import type { Choices } from '../../../sim-core/base/choices.ts';
-import { ratio, uniformBelow } from '../../../sim-core/base/integers.ts';
+import type { Choices } from '../../../sim-core/base/random/choices.ts';
+import { ratio, uniformBelow } from '../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import { at, type FaultDrawer, type TimedFault } from '../../../sim-core/kernel/script.ts';
+import { at, type FaultDrawer, type TimedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, oneWay, restart, type Fault } from '../../../sim-core/network/faults.ts';
 import type { Rule } from '../../../sim-core/network/rules.ts';
 import { drawSwarm, type SwarmKind } from '../../../sim-core/network/swarm.ts';

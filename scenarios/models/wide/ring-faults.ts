@@ -2,9 +2,13 @@
  * The repaired ring under random faults. Any link can fail, and any node can crash and restart.
  * Every variant claims that each job gets exactly one result, and that the ring resumes.
  */
-import { ratio, uniformBelow, uniformBetween } from '../../../sim-core/base/integers.ts';
+import { ratio, uniformBelow, uniformBetween } from '../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at, type FaultDrawer, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import {
+  at,
+  type FaultDrawer,
+  type ScriptedFault,
+} from '../../../sim-core/kernel/schedule/script.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { crash, heal, partition, restart } from '../../../sim-core/network/faults.ts';
 import type { Rule } from '../../../sim-core/network/rules.ts';

@@ -1,7 +1,7 @@
 /** Wide models of the ring: several rounds with stale messages, and recovery from a crash. */
 import { ok } from '../../../sim-core/base/result.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Claim } from '../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../sim-core/checkers/claims/claim.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import {
   resumedMeetsUnsynchronised,

@@ -1,7 +1,7 @@
 /** The wide models hold on the unchanged protocols, and exercise every claim that they have. */
 import { describe, expect, it } from 'vitest';
-import { getFields } from '../../../sim-core/base/fields.ts';
-import { searchAll } from '../../../sim-core/explore/states/search.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
+import { searchAll } from '../../../sim-core/explore/exhaustive/search.ts';
 import { chooseShare } from '../../../sim-core/testing/depth.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';

@@ -1,6 +1,6 @@
 /** Cluster setup: a master and its workers, whose proxies know their peers from the start. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { NodeSpec, Part } from '../../../sim-core/kernel/part.ts';
+import type { NodeSpec, Part } from '../../../sim-core/kernel/parts/part.ts';
 import { component, type ComponentOptions } from '../protocol/index.ts';
 
 export const MASTER = 'master';

@@ -1,5 +1,5 @@
 /** Diagram labels for the messages and calls of MARO's proxies. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { DiagramLabels } from '../../../sim-core/trace/guide.ts';
 
 /** Applies the templates to an operation that has not failed. */

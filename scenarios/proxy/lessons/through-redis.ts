@@ -2,7 +2,7 @@
  * Cluster setup with peer discovery. Processes start independently and find each other in Redis.
  */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { NodeSpec, Part } from '../../../sim-core/kernel/part.ts';
+import type { NodeSpec, Part } from '../../../sim-core/kernel/parts/part.ts';
 import { component, PEER_SCRIPTS, type ComponentOptions } from '../protocol/index.ts';
 import { redisServer } from '../../shared/redis/index.ts';
 import { MASTER } from './cluster.ts';

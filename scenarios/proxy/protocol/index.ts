@@ -4,8 +4,13 @@
  * the source of v0.3 (2023), and an option selects other versions.
  */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import type { Payload } from '../../../sim-core/kernel/effects.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../../sim-core/kernel/part.ts';
+import type { Payload } from '../../../sim-core/kernel/parts/effects.ts';
+import {
+  defineNode,
+  definePart,
+  type NodeSpec,
+  type Part,
+} from '../../../sim-core/kernel/parts/part.ts';
 import { redisClient } from '../../shared/redis/index.ts';
 import { simplifiedSocket } from '../../shared/zeromq/index.ts';
 import { datagramMachine } from './nodes/datagrams.machine.ts';

@@ -1,7 +1,7 @@
 /** Discovery, rejoining and exit of processes, through Redis. Timings match the original. */
 import { describe, expect, it } from 'vitest';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { redisServer } from '../../shared/redis/index.ts';
 import { playNodes } from '../../shared/zeromq/testing/puppet.ts';

@@ -1,7 +1,7 @@
 /** Tests of a subscriber that also has other work, for each place in which it can block. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { createMonitors } from '../../../sim-core/checkers/claim.ts';
+import { createMonitors } from '../../../sim-core/checkers/claims/claim.ts';
 import { playNodes } from '../../shared/zeromq/testing/puppet.ts';
 import { heartbeatNotSent, shutdownHangs } from './claims/health-claims.ts';
 import { listener, monitor, publisher } from './index.ts';

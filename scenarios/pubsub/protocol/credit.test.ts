@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { definePart } from '../../../sim-core/kernel/part.ts';
+import { definePart } from '../../../sim-core/kernel/parts/part.ts';
 import { recvFrom, sendTo, socket } from '../../shared/zeromq/index.ts';
 import { play, puppet } from '../../shared/zeromq/testing/puppet.ts';
 import { openSubscriber, receive } from './nodes/calls.ts';

@@ -5,7 +5,7 @@
  */
 import { address, type NodeId } from '../../../sim-core/base/names.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import { defineNode, definePart, type NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { defineNode, definePart, type NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import { simplifiedSocket, type SocketOptions } from '../../shared/zeromq/index.ts';
 import { creditMachine } from './nodes/credit.machine.ts';
 import { healthMachine } from './nodes/health.machine.ts';

@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { recvFrom, sendTo, socket } from '../../shared/zeromq/index.ts';
 import { play, puppet } from '../../shared/zeromq/testing/puppet.ts';

@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import { publisher, subscriber } from './index.ts';
 import { recordDeliveries } from './nodes/delivery-record.ts';

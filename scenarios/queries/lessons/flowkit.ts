@@ -2,9 +2,9 @@
  * Shared setup of the lessons about queries: FlowMachine processes, Redis and the database. Queries
  * take seconds here and minutes in FlowKit. All other durations match FlowKit's.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import { flowMachine, flowRedis, type FlowMachineOptions, type Step } from '../protocol/index.ts';
 import { postgres } from '../protocol/postgres/index.ts';

@@ -1,8 +1,8 @@
 /** Shared setup of the lessons about FlowAPI: HTTP clients and one FlowAPI node. */
 import { within } from '../../shared/vocabulary.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Range } from '../../../sim-core/base/integers.ts';
-import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import { flowClient } from '../protocol/index.ts';
 
 export const API = 'FlowAPI';

@@ -1,5 +1,5 @@
 /** Event patterns that the stories of several FlowKit lessons use. */
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 
 /** The registry records a query's new state. */
 export function entersState(query: string, state: string): Pattern {

@@ -3,10 +3,15 @@
  * processes share. The processes use Redis to agree on who creates each table.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import { address, type NodeId } from '../../../sim-core/base/names.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../../sim-core/kernel/part.ts';
+import {
+  defineNode,
+  definePart,
+  type NodeSpec,
+  type Part,
+} from '../../../sim-core/kernel/parts/part.ts';
 import { lock } from '../../locks/protocol/index.ts';
 import { connections } from './postgres/index.ts';
 import {

@@ -1,7 +1,7 @@
 /** Tests of storing queries: dependencies, storing again after a clear, and the server pool. */
 import { expect, it } from 'vitest';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import { postgres } from './postgres/index.ts';
 import { playNodes } from '../../shared/zeromq/testing/puppet.ts';
 import { flowApi, flowClient, flowMachine, flowRedis, query } from './index.ts';

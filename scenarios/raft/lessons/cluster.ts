@@ -1,5 +1,5 @@
 /** Shared setup of the Raft lessons: server names, timeouts and a datagram network. */
-import type { Range, Ratio } from '../../../sim-core/base/integers.ts';
+import type { Range, Ratio } from '../../../sim-core/base/random/integers.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { Network, Rule } from '../../../sim-core/network/rules.ts';
 import type { RaftOptions } from '../protocol/index.ts';

@@ -87,7 +87,7 @@ interface LogFields {
   readonly command?: { readonly command?: { readonly value?: string } } | null;
 }
 
-/** Reads the fields of a Raft server's fact. See `kernel/facts.ts`. */
+/** Reads the fields of a Raft server's fact. See `kernel/parts/facts.ts`. */
 function getLogFields(event: TraceEvent): LogFields {
   return event.data as unknown as LogFields;
 }

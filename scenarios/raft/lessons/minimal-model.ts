@@ -7,7 +7,7 @@
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import { raftClient, raftServer, register } from '../protocol/index.ts';
 import type { ClientOptions, RaftOptions } from '../protocol/index.ts';
 import type { Budgets } from '../../../sim-core/lesson/budgets.ts';

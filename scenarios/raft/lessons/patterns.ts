@@ -1,5 +1,5 @@
 /** Patterns for the messages that a story step names, such as the acknowledgements of a commit. */
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 
 type EntryId = { readonly index: number; readonly term: number };
 

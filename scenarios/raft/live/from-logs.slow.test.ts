@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
 import { MAX_REASON_LENGTH, MAX_TEXT_LENGTH } from '../../../sim-core/run/live/captions/caption.ts';
 import { buildCluster, runCluster } from '../../../sim-core/run/run.ts';
-import { LEVELS, type Level } from '../../../sim-core/sketches/dice.ts';
+import { LEVELS, type Level } from '../../../sim-core/sketches/notation/dice.ts';
 import { generateSketch } from '../../../sim-core/sketches/generate.ts';
 import { FIGURE_7, getAnswers } from '../../../sim-core/sketches/logs/testing/examples.ts';
 import { byDepth, chooseShare } from '../../../sim-core/testing/depth.ts';

@@ -4,7 +4,7 @@
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import type { LiveOptions, Suggestion } from '../../../sim-core/lesson/live.ts';
 import type { Cluster, Texts } from '../../../sim-core/lesson/scenario.ts';
 import { crash } from '../../../sim-core/network/faults.ts';

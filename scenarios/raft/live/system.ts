@@ -1,12 +1,12 @@
 /** A live Raft cluster that replicates one register, with two clients and a spare server. */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Claim } from '../../../sim-core/checkers/claim.ts';
-import { linearizable } from '../../../sim-core/checkers/linearizable.ts';
+import type { Claim } from '../../../sim-core/checkers/claims/claim.ts';
+import { linearizable } from '../../../sim-core/checkers/linearizability/linearizable.ts';
 import { toAnyModel } from '../../../sim-core/checkers/models/all.ts';
 import { register as registerModel } from '../../../sim-core/checkers/models/register.ts';
-import type { Payload } from '../../../sim-core/kernel/effects.ts';
-import { defineNode, type Part } from '../../../sim-core/kernel/part.ts';
+import type { Payload } from '../../../sim-core/kernel/parts/effects.ts';
+import { defineNode, type Part } from '../../../sim-core/kernel/parts/part.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import type { LiveFeature } from '../../../sim-core/lesson/live.ts';
 import { consoleProgram } from '../../shared/program/console.ts';

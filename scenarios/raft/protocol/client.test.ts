@@ -1,7 +1,7 @@
 /** Client behaviour when sessions can expire (thesis, 6.3). */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
 import { runTiny } from '../../../sim-core/testing/tiny.ts';
 import { counter, raftClient, raftServer } from './index.ts';

@@ -3,11 +3,16 @@
  * core follows Figure 2 of the paper. Every deviation is an option that is off by default.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../../sim-core/kernel/part.ts';
+import {
+  defineNode,
+  definePart,
+  type NodeSpec,
+  type Part,
+} from '../../../sim-core/kernel/parts/part.ts';
 import { createApplier } from './nodes/applying.ts';
 import { clientMachine } from './nodes/client.machine.ts';
 import { createConfiguration, NO_CONFIGURATION } from './nodes/configuration.ts';

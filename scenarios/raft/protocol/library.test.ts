@@ -1,8 +1,8 @@
 /** The client library, with a program whose next command depends on the last response. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { defineNode } from '../../../sim-core/kernel/part.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { defineNode } from '../../../sim-core/kernel/parts/part.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { runTiny, type TinyWorld } from '../../../sim-core/testing/tiny.ts';
 import { programPart, waits } from '../../shared/program/index.ts';

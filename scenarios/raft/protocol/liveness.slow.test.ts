@@ -8,12 +8,12 @@
  * PreVote the core keeps its leader (thesis, 9.6).
  */
 import { expect, it } from 'vitest';
-import { ratio } from '../../../sim-core/base/integers.ts';
+import { ratio } from '../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
-import type { Intervention } from '../../../sim-core/kernel/interventions.ts';
-import type { Recorder } from '../../../sim-core/kernel/recorder.ts';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
+import type { Intervention } from '../../../sim-core/kernel/schedule/interventions.ts';
+import type { Recorder } from '../../../sim-core/kernel/events/recorder.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import type { Cluster } from '../../../sim-core/lesson/scenario.ts';

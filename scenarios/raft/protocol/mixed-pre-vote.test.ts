@@ -1,7 +1,7 @@
 /** Clusters in which only some servers use PreVote, as during a rolling upgrade. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, isolate, restart } from '../../../sim-core/network/faults.ts';
 import { playNodes } from '../../shared/zeromq/testing/puppet.ts';
 import { raftServer, register } from './index.ts';

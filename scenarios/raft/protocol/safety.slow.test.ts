@@ -4,11 +4,11 @@
  * The others have their own scenarios.
  */
 import { describe, expect, it } from 'vitest';
-import { uniformBelow, ratio } from '../../../sim-core/base/integers.ts';
-import { keyedRng } from '../../../sim-core/base/rng.ts';
+import { uniformBelow, ratio } from '../../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../../sim-core/base/random/rng.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
-import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, restart } from '../../../sim-core/network/faults.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';

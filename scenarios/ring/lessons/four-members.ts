@@ -3,7 +3,7 @@
  * face. D joins or leaves the other three.
  */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import { MASTER, ring, TWELVE_HOURS, type RingOptions } from '../protocol/index.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';

@@ -1,5 +1,5 @@
 /** Event patterns and queries shared by the ring's questions and stories. */
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 import type { RunHistory } from '../../../sim-core/lesson/run-history.ts';
 
 /** The Master’s first message of a resize. */

@@ -2,10 +2,10 @@
  * Ring resize protocol of the MasterServer: a Master and members that run jobs. It follows the
  * document by default, and every deviation is an option.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { defineNode, type NodeSpec, type Part } from '../../../sim-core/kernel/part.ts';
+import { defineNode, type NodeSpec, type Part } from '../../../sim-core/kernel/parts/part.ts';
 import {
   originalMasters,
   originalMember,

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import { playNodes } from '../../shared/zeromq/testing/puppet.ts';
 import { isBelief } from './claims/beliefs.ts';
 import { submitJobs, ring, ringClient, type RingOptions } from './index.ts';

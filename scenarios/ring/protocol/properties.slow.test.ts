@@ -1,7 +1,7 @@
 /** Property tests of the repaired ring, over many runs with one or two random faults. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { heal, partition } from '../../../sim-core/network/faults.ts';
 import { MASTER, type RingOptions } from './index.ts';
 import { findViolations } from './testing/properties.ts';

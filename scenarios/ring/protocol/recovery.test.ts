@@ -1,8 +1,8 @@
 /** Recovery of the repaired ring from restarts and takeovers, each in a run that needs one rule. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Intervention } from '../../../sim-core/kernel/interventions.ts';
-import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import type { Intervention } from '../../../sim-core/kernel/schedule/interventions.ts';
+import { at, when, type ScriptedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import {
   crash,
   heal,

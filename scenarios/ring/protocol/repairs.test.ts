@@ -1,9 +1,9 @@
 /** Rarely needed rules of the repaired ring, each tested with a run that needs it. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
-import type { Intervention } from '../../../sim-core/kernel/interventions.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import type { TraceEvent } from '../../../sim-core/kernel/events/event.ts';
+import type { Intervention } from '../../../sim-core/kernel/schedule/interventions.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { heal, isolate, partition, type Fault } from '../../../sim-core/network/faults.ts';
 import { isBelief } from './claims/beliefs.ts';
 import { TWELVE_HOURS } from './nodes/clock.ts';

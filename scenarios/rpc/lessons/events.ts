@@ -1,5 +1,5 @@
 /** Event patterns and helpers shared by this family's questions. */
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 import { getField } from '../../../sim-core/lesson/run-history.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about authentication. The monitors are in `auth-claims.ts`. */
-import type { ClaimInfo } from '../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../sim-core/checkers/claims/claim.ts';
 
 const DECISION = 'Interprocess Communication (IPC) Methods - zeromq and redis';
 const CURVE = 'ZeroMQ, zmq_curve';

@@ -1,8 +1,8 @@
 /** Claims about authentication. The monitors read operations and rejected handshakes. */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { holds, violated, type Claim } from '../../../sim-core/checkers/claim.ts';
-import { serializeState, toKeySet } from '../../../sim-core/checkers/monitor-state.ts';
+import { holds, violated, type Claim } from '../../../sim-core/checkers/claims/claim.ts';
+import { serializeState, toKeySet } from '../../../sim-core/checkers/claims/monitor-state.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { getsReply, isEndedByCrash } from './claims.ts';
 import { FLOWAPI_IS_ANSWERED, REJECTED_SILENTLY, STRANGER_IS_SERVED } from './auth-claim-words.ts';

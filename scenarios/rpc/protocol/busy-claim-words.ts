@@ -2,8 +2,8 @@
  * Descriptions of the claims about servers with several clients. The monitors are in
  * `busy-claims.ts`.
  */
-import type { ClaimInfo } from '../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../sim-core/checkers/claims/measure.ts';
 
 const REPORT = 'Summary of My Explorative Work on the RPC Library';
 

@@ -1,6 +1,10 @@
 /** Tests on hand-written traces in which A and B call S. */
 import { describe, expect, it } from 'vitest';
-import { event, judgeEvents, measureEvents } from '../../../sim-core/testing/event-builder.ts';
+import {
+  event,
+  judgeEvents,
+  measureEvents,
+} from '../../../sim-core/testing/events/event-builder.ts';
 import { replyForAnother, longestClientWait, shortRequestsWait } from './busy-claims.ts';
 
 const callBegins = (client) =>

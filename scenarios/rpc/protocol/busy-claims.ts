@@ -1,12 +1,17 @@
 /** Claims about servers that are busy with one client when another calls. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../sim-core/base/time.ts';
-import { holds, violated, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
-import { projectMap, stateUntilDecided } from '../../../sim-core/checkers/monitor-state.ts';
-import { longestWait, type Measure } from '../../../sim-core/checkers/measure.ts';
-import { NEEDS_TIME } from '../../../sim-core/checkers/memory.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import {
+  holds,
+  violated,
+  type Claim,
+  type Judgement,
+} from '../../../sim-core/checkers/claims/claim.ts';
+import { projectMap, stateUntilDecided } from '../../../sim-core/checkers/claims/monitor-state.ts';
+import { longestWait, type Measure } from '../../../sim-core/checkers/claims/measure.ts';
+import { NEEDS_TIME } from '../../../sim-core/checkers/claims/memory.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { REPLY_FOR_ANOTHER, LONGEST_WAIT, SHORT_REQUESTS_WAIT } from './busy-claim-words.ts';
 

@@ -1,6 +1,6 @@
 /** Descriptions of the claims about clients and servers. The monitors are in `claims.ts`. */
-import type { ClaimInfo } from '../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../sim-core/checkers/claims/measure.ts';
 
 const REPORT = 'Summary of My Explorative Work on the RPC Library: RPCClient and RPCServer';
 const GUIDE = 'ZeroMQ guide, chapter 4: Client-Side Reliability (Lazy Pirate Pattern)';

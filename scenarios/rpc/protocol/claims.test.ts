@@ -1,7 +1,7 @@
 /** Tests of the claims about clients, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import { begins, crashes, ends } from '../../../sim-core/testing/request-events.ts';
-import { event, judgeEvents } from '../../../sim-core/testing/event-builder.ts';
+import { begins, crashes, ends } from '../../../sim-core/testing/events/request-events.ts';
+import { event, judgeEvents } from '../../../sim-core/testing/events/event-builder.ts';
 import {
   anotherIsServed,
   answeredOrGivenUp,

@@ -1,7 +1,7 @@
 /** Claims about whether clients get replies to their calls. The monitors read only operations. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { count, formatTimes } from '../../../sim-core/base/format.ts';
+import { count, formatTimes } from '../../../sim-core/base/text/format.ts';
 import { formatTime, formatRoundedTime, type Micros } from '../../../sim-core/base/time.ts';
 import {
   holds,
@@ -9,14 +9,14 @@ import {
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../sim-core/checkers/claim.ts';
+} from '../../../sim-core/checkers/claims/claim.ts';
 import {
   serializeState,
   projectMap,
   stateUntilDecided,
   toKeySet,
-} from '../../../sim-core/checkers/monitor-state.ts';
-import { NEEDS_TIME } from '../../../sim-core/checkers/memory.ts';
+} from '../../../sim-core/checkers/claims/monitor-state.ts';
+import { NEEDS_TIME } from '../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../sim-core/checkers/progress/eventually.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import {

@@ -14,7 +14,7 @@
  * A client without a timeout (the timer `patience`) waits forever, as a plain REQ socket does. A
  * client that takes commands does not think: it makes the next call in its queue.
  */
-import type { CommandInput } from '../../../sim-core/kernel/command-spec.ts';
+import type { CommandInput } from '../../../sim-core/kernel/parts/command-spec.ts';
 import {
   begin,
   call,
@@ -23,10 +23,10 @@ import {
   note,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
-import type { Begin, End, PartCall } from '../../../sim-core/kernel/effects.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, PartCall } from '../../../sim-core/kernel/parts/effects.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import type { PartInput } from '../../../sim-core/kernel/part.ts';
+import type { PartInput } from '../../../sim-core/kernel/parts/part.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../../shared/zeromq/index.ts';
 import { getReply, requestId, type SocketResult, type Request } from './messages.ts';
 

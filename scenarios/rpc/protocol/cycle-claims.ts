@@ -1,10 +1,10 @@
 /** Claims about services that call each other. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { holds, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
-import { toKeySet } from '../../../sim-core/checkers/monitor-state.ts';
-import type { Observer } from '../../../sim-core/checkers/observer.ts';
+import { holds, type Claim, type Judgement } from '../../../sim-core/checkers/claims/claim.ts';
+import { toKeySet } from '../../../sim-core/checkers/claims/monitor-state.ts';
+import type { Observer } from '../../../sim-core/checkers/claims/observer.ts';
 import { eventually } from '../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness } from '../../../sim-core/checkers/stated.ts';
+import { toWitness } from '../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../sim-core/checkers/waiting/deadlock.ts';
 import { BOTH_ASK, DEADLOCK } from './claim-words.ts';
 

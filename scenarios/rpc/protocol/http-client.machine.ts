@@ -9,8 +9,15 @@
  *                                  refused ------------------------> done / end (info)
  */
 import { address, type NodeId } from '../../../sim-core/base/names.ts';
-import { begin, defineMachine, end, send, update, when } from '../../../sim-core/kernel/machine.ts';
-import type { Begin, End, Outgoing } from '../../../sim-core/kernel/effects.ts';
+import {
+  begin,
+  defineMachine,
+  end,
+  send,
+  update,
+  when,
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, Outgoing } from '../../../sim-core/kernel/parts/effects.ts';
 import { requestId, type Reply } from './messages.ts';
 
 export type HttpClient = {

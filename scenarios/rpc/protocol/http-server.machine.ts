@@ -2,7 +2,7 @@
  * HTTP server with a thread per request, which is Flask's default. No request waits behind another,
  * and the number of threads is unbounded.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import type { Address } from '../../../sim-core/base/names.ts';
 import {
   defineMachine,
@@ -11,10 +11,10 @@ import {
   reply,
   setTimer,
   update,
-} from '../../../sim-core/kernel/machine.ts';
-import type { KeyedTimer, ReplyEffect } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import { RANDOM } from '../../../sim-core/kernel/part.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { KeyedTimer, ReplyEffect } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
+import { RANDOM } from '../../../sim-core/kernel/parts/part.ts';
 import { requestId, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';
 

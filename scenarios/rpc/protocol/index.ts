@@ -3,12 +3,17 @@
  * them in "Summary of My Explorative Work on the RPC Library". The client is the Lazy Pirate from
  * chapter 4 of the ZeroMQ guide, with a 2.5 s timeout and three attempts.
  */
-import { exactly, type Range } from '../../../sim-core/base/integers.ts';
+import { exactly, type Range } from '../../../sim-core/base/random/integers.ts';
 import { canonical } from '../../../sim-core/base/json.ts';
 import type { Address, NodeId } from '../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
-import type { CommandSpecs } from '../../../sim-core/kernel/command-spec.ts';
-import { RANDOM, defineNode, definePart, type NodeSpec } from '../../../sim-core/kernel/part.ts';
+import type { CommandSpecs } from '../../../sim-core/kernel/parts/command-spec.ts';
+import {
+  RANDOM,
+  defineNode,
+  definePart,
+  type NodeSpec,
+} from '../../../sim-core/kernel/parts/part.ts';
 import { simplifiedSocket, type SocketOptions } from '../../shared/zeromq/index.ts';
 import { NEW_ACCOUNT } from './account.ts';
 import { createClientMachine, type Client } from './client.machine.ts';

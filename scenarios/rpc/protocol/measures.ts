@@ -1,7 +1,11 @@
 /** Measures of the cost of requests: server work and client waiting time. */
-import { eventCount, longestWait, type Measure } from '../../../sim-core/checkers/measure.ts';
-import { LEDGER_NEEDS, RequestLedger } from '../../../sim-core/checkers/requests.ts';
-import { readFact } from '../../../sim-core/checkers/stated.ts';
+import {
+  eventCount,
+  longestWait,
+  type Measure,
+} from '../../../sim-core/checkers/claims/measure.ts';
+import { LEDGER_NEEDS, RequestLedger } from '../../../sim-core/checkers/histories/requests.ts';
+import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import { isLeftOpen } from '../../../sim-core/trace/event.ts';
 import type { ExecutionScope } from '../../../sim-core/checkers/exactly-once.ts';
 import {

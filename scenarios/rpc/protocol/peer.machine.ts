@@ -15,8 +15,8 @@ import {
   fact,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
-import type { Begin, End, PartCall } from '../../../sim-core/kernel/effects.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, PartCall } from '../../../sim-core/kernel/parts/effects.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../../shared/zeromq/index.ts';
 import { getReply, requestId, getRequest, type SocketResult, type Reply } from './messages.ts';
 import * as serving from './server-rules.ts';

@@ -4,29 +4,29 @@
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../sim-core/checkers/claim.ts';
+} from '../../../sim-core/checkers/claims/claim.ts';
 import {
   executedAtMostOnce,
   noReplyBeforeExecution,
   type ExecutionScope,
 } from '../../../sim-core/checkers/exactly-once.ts';
-import { createHistoryRecorder } from '../../../sim-core/checkers/history.ts';
+import { createHistoryRecorder } from '../../../sim-core/checkers/histories/history.ts';
 import {
   serializeState,
   projectMap,
   stateUntilDecided,
   toKeySet,
-} from '../../../sim-core/checkers/monitor-state.ts';
-import type { ClaimMemory } from '../../../sim-core/checkers/memory.ts';
+} from '../../../sim-core/checkers/claims/monitor-state.ts';
+import type { ClaimMemory } from '../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import {
   DONE_TOO_LATE,

@@ -3,11 +3,11 @@
  * ms, so the reply times reveal the schedule.
  */
 import { describe, expect, it } from 'vitest';
-import { keyedRng } from '../../../sim-core/base/rng.ts';
+import { keyedRng } from '../../../sim-core/base/random/rng.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { runWorld } from '../../../sim-core/kernel/run-world.ts';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
-import { BOUNDS } from '../../../sim-core/kernel/world.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS } from '../../../sim-core/kernel/world/world.ts';
 import { proxy } from '../../shared/zeromq/proxy.ts';
 import { rpcClient, rpcServer, rpcThreads } from './index.ts';
 

@@ -1,8 +1,8 @@
 /** Request handling rules shared by all servers, whatever their threading model. */
-import { isDrawHit, type Range, type Ratio } from '../../../sim-core/base/integers.ts';
+import { isDrawHit, type Range, type Ratio } from '../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import { RANDOM, type PartInput } from '../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
+import { RANDOM, type PartInput } from '../../../sim-core/kernel/parts/part.ts';
 import type { Received } from '../../shared/zeromq/index.ts';
 import { applyCall, type Account } from './account.ts';
 import { requestId, getRequest, type Reply, type Request } from './messages.ts';

@@ -15,10 +15,10 @@ import {
   persist,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Range } from '../../../sim-core/base/integers.ts';
-import { RANDOM } from '../../../sim-core/kernel/part.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
+import { RANDOM } from '../../../sim-core/kernel/parts/part.ts';
 import { recvFrom, sendTo, type Received } from '../../shared/zeromq/index.ts';
 import { getRequest, type SocketResult, type Reply, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';

@@ -14,9 +14,9 @@ import {
   persist,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import { recvFrom, sendTo, type Received } from '../../shared/zeromq/index.ts';
 import { requestId, getRequest, type SocketResult, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';

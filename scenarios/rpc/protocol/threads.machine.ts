@@ -22,10 +22,10 @@ import {
   open,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
-import type { Close, Open, PartCall, Payload } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import { RANDOM, type PartInput } from '../../../sim-core/kernel/part.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { Close, Open, PartCall, Payload } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
+import { RANDOM, type PartInput } from '../../../sim-core/kernel/parts/part.ts';
 import { recvFrom, sendTo, type Received, type SentInput } from '../../shared/zeromq/index.ts';
 import { requestId, getRequest, type Reply, type Request } from './messages.ts';
 import * as serving from './server-rules.ts';

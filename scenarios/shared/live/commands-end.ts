@@ -1,10 +1,10 @@
 /** The progress claim of a client that records each of its commands as an operation. */
-import { getFields } from '../../../sim-core/base/fields.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { holds, type Claim, type Monitor } from '../../../sim-core/checkers/claim.ts';
+import { holds, type Claim, type Monitor } from '../../../sim-core/checkers/claims/claim.ts';
 import { judgeMissingEvent } from '../../../sim-core/checkers/progress/eventually.ts';
-import { isLeftOpen } from '../../../sim-core/kernel/event.ts';
+import { isLeftOpen } from '../../../sim-core/kernel/events/event.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 
 export const EVERY_COMMAND_ENDS = 'every-command-ends';

@@ -1,7 +1,7 @@
 /** The commands of lessons and examples: their results, and the claims that judge them. */
 import { describe, expect, it } from 'vitest';
 import { readText } from '../../../sim-core/testing/repository.ts';
-import { loadSource } from '../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../sim-core/testing/authoring/user-protocol.ts';
 import { loadCommanded, ODD_WORDS } from '../../testing/commanded.ts';
 import { runDiagnosed } from '../../testing/diagnosed-run.ts';
 import { Session } from './testing/session.ts';

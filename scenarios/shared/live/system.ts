@@ -3,7 +3,7 @@
  * scenario, so that every command and the lab treat its runs like a lesson's. A variant is a set of
  * bugs, and the parameter `size` is the number of servers or clients. Each feature is a parameter.
  */
-import { toClaimInfo } from '../../../sim-core/checkers/claim.ts';
+import { toClaimInfo } from '../../../sim-core/checkers/claims/claim.ts';
 import type { FamilyInfo } from '../../../sim-core/lesson/family.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import type {

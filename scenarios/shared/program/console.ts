@@ -1,8 +1,8 @@
 /** A client program that passes a user's commands to a client library, one at a time. */
-import type { CommandInput, CommandSpec } from '../../../sim-core/kernel/command-spec.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../sim-core/kernel/part.ts';
+import type { CommandInput, CommandSpec } from '../../../sim-core/kernel/parts/command-spec.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../sim-core/kernel/parts/part.ts';
 import { programPart } from './index.ts';
 
 export interface ConsoleCommand extends CommandSpec {

@@ -22,15 +22,15 @@ import {
   setTimer,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
-import type { Begin, End, PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import {
   definePart,
   type Part,
   type PartInput,
   type TimerRange,
-} from '../../../sim-core/kernel/part.ts';
+} from '../../../sim-core/kernel/parts/part.ts';
 
 export { notify, notifier } from './notifier.ts';
 

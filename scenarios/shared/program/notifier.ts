@@ -4,9 +4,9 @@
  * input `updated`.
  */
 import { address } from '../../../sim-core/base/names.ts';
-import { call, defineMachine, send } from '../../../sim-core/kernel/machine.ts';
-import type { PartCall, Payload } from '../../../sim-core/kernel/effects.ts';
-import { definePart, type Part } from '../../../sim-core/kernel/part.ts';
+import { call, defineMachine, send } from '../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall, Payload } from '../../../sim-core/kernel/parts/effects.ts';
+import { definePart, type Part } from '../../../sim-core/kernel/parts/part.ts';
 
 interface NotifyCall {
   readonly type: 'tell';

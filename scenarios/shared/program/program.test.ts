@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
 import {
   isAwaitedInput,
   isBlocking,
   readState,
   standardStepper,
   type MachineState,
-} from '../../../sim-core/kernel/stepper.ts';
+} from '../../../sim-core/kernel/parts/stepper.ts';
 import { asks, programPart, waits, type Program } from './index.ts';
 
 interface Result {

@@ -5,9 +5,9 @@
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { address, type NodeId } from '../../../sim-core/base/names.ts';
-import { call, defineMachine, send, update, when } from '../../../sim-core/kernel/machine.ts';
-import type { Outgoing, PartCall, Payload } from '../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../sim-core/kernel/part.ts';
+import { call, defineMachine, send, update, when } from '../../../sim-core/kernel/parts/machine.ts';
+import type { Outgoing, PartCall, Payload } from '../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../sim-core/kernel/parts/part.ts';
 import { listInSendOrder } from '../send-order.ts';
 import type { CommandCall, LinkChange, ReplyMessage } from './messages.ts';
 

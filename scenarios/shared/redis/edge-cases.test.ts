@@ -1,7 +1,7 @@
 /** Redis edge cases: replicas, `WAIT`, failing scripts and integers, as in Redis 7.0.15. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, pause, restart, resume } from '../../../sim-core/network/faults.ts';
 import { playNodes, puppet } from '../zeromq/testing/puppet.ts';
 import { redis, redisClient, redisServer } from './index.ts';

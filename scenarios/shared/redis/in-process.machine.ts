@@ -2,9 +2,9 @@
  * In-process Redis: the same commands on a local dictionary, with no latency and invisible to other
  * processes. It is a drop-in replacement for the client. It has no clock, so keys never expire.
  */
-import { call, defineMachine, fact, update } from '../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+import { call, defineMachine, fact, update } from '../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import type { Command } from './commands.ts';
 import { executeCommand, toClientResult, type Database, type Scripts } from './database.ts';
 import type { CommandCall } from './messages.ts';

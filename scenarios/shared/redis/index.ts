@@ -5,10 +5,15 @@
  * Not modelled: other types, transactions (`MULTI`), pub/sub, clusters and Sentinel voting. A
  * replica that loses its master promotes itself after a delay, and clients try it next.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../../sim-core/kernel/part.ts';
+import {
+  defineNode,
+  definePart,
+  type NodeSpec,
+  type Part,
+} from '../../../sim-core/kernel/parts/part.ts';
 import { clientMachine } from './client.machine.ts';
 import { COMMANDS } from './commands.ts';
 import type { Scripts } from './database.ts';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { crash, heal, isolate, restart } from '../../../sim-core/network/faults.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { playNodes, puppet } from '../zeromq/testing/puppet.ts';
 import { redis, redisClient, redisServer } from './index.ts';
 

@@ -2,7 +2,7 @@
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { Address, NodeId } from '../../../sim-core/base/names.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
 import type { Command } from './commands.ts';
 
 /** A client's command, together with the time on the server's clock. */

@@ -1,6 +1,6 @@
 /** A server with `appendfsync always`. */
 import { expect, it } from 'vitest';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import { createServerMachine } from './server.machine.ts';
 
 const START = { self: { node: 'Redis', part: 'redis' }, key: '', opened: {} };

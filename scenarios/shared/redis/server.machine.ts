@@ -19,7 +19,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
 import { COMMANDS, isWrite } from './commands.ts';
 import type { Scripts } from './database.ts';
 import type {

@@ -1,10 +1,10 @@
 /** Redis server rules, for masters and replicas. */
 import { address, parseAddress, type NodeId } from '../../../sim-core/base/names.ts';
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import type { KeyedTimer, Outgoing, ReplyEffect } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../sim-core/kernel/part.ts';
+import type { KeyedTimer, Outgoing, ReplyEffect } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../sim-core/kernel/parts/part.ts';
 import { isError, type Command, type Reply } from './commands.ts';
 import {
   executeCommand,

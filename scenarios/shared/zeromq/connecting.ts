@@ -3,8 +3,8 @@
  * socket replies with its own or rejects it. A broken connection is retried after `RECONNECT_IVL`.
  */
 import { parseAddress, type NodeId } from '../../../sim-core/base/names.ts';
-import type { KeyedTimer, Outgoing, ReplyEffect } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+import type { KeyedTimer, Outgoing, ReplyEffect } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import { checkGreeting, describeSocket, hasInvalidType } from './handshake.ts';
 import type {
   ConnectCall,

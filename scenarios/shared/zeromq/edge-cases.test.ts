@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { callSocket, connectTo, recvFrom, sendTo, simplifiedSocket, socket } from './index.ts';
 import { play, puppet } from './testing/puppet.ts';

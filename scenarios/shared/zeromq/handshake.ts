@@ -1,5 +1,5 @@
 /** ZMTP handshake: the contents of a greeting, and the reasons to reject a peer. */
-import type { Payload } from '../../../sim-core/kernel/effects.ts';
+import type { Payload } from '../../../sim-core/kernel/parts/effects.ts';
 import { NO_KEYS, checkKeys, type Keys, type Rejection } from './keys.ts';
 import type { HighWaterMarks } from './pipe.ts';
 import { getMarks, option, type Socket, type SocketType } from './socket.ts';

@@ -8,8 +8,8 @@
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Address } from '../../../sim-core/base/names.ts';
-import { definePart, type Part } from '../../../sim-core/kernel/part.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
+import { definePart, type Part } from '../../../sim-core/kernel/parts/part.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
 import type { ConnectCall, LifecycleCall, RecvCall, SendCall } from './messages.ts';
 import {
   getLingerTime,

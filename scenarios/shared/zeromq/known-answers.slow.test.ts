@@ -6,7 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { crash, pause, restart } from '../../../sim-core/network/faults.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { callSocket, recvFrom, sendTo, socket } from './index.ts';
 import { play, puppet } from './testing/puppet.ts';
 

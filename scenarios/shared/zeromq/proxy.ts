@@ -5,9 +5,9 @@
  *
  *     client REQ --> frontend ROUTER --> backend DEALER --> worker REP, and back the same way
  */
-import { call, defineMachine } from '../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
-import { defineNode, definePart, type NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { call, defineMachine } from '../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import { defineNode, definePart, type NodeSpec } from '../../../sim-core/kernel/parts/part.ts';
 import { recvFrom, sendTo, simplifiedSocket, type Received, type SentInput } from './index.ts';
 
 const { createMachine } = defineMachine<object, SentInput | Received>()();

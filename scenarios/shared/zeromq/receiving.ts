@@ -2,8 +2,8 @@
  * Receive path. A program reads with fair queuing, one message in turn from each connection that
  * has any. Messages that do not fit the socket's type are silently discarded.
  */
-import type { Outgoing, PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+import type { Outgoing, PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import { parseAddress } from '../../../sim-core/base/names.ts';
 import { findPipe } from './connecting.ts';
 import type { DataMessage, Message, RecvCall, SocketError } from './messages.ts';

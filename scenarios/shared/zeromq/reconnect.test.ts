@@ -1,7 +1,7 @@
 /** Tests of a REP whose client reconnects before the reply. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { recvFrom, sendTo, socket } from './index.ts';
 import { play, puppet } from './testing/puppet.ts';
 

@@ -7,7 +7,7 @@
  *     ROUTER            the peer named in the envelope; drops, or reports it if `MANDATORY`
  *     REP               the sender of the request; drops
  */
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import type { Message, SocketError } from './messages.ts';
 import { isFull, isOpen, type Pipe } from './pipe.ts';
 import { getMarks, option, type Socket, type SocketType } from './socket.ts';

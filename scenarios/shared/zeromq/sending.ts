@@ -1,6 +1,6 @@
 /** Send path, from a program's call through the queue to the connection. */
-import type { Outgoing, PartCall } from '../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
+import type { Outgoing, PartCall } from '../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import { createFin, findPipe } from './connecting.ts';
 import type { Message, SendCall, SocketError, Window } from './messages.ts';
 import { afterSending, updatePipe, getSendable, canSendNow, put, type Pipe } from './pipe.ts';

@@ -24,8 +24,8 @@ import {
   setTimer,
   update,
   when,
-} from '../../../sim-core/kernel/machine.ts';
-import type { PartInput } from '../../../sim-core/kernel/part.ts';
+} from '../../../sim-core/kernel/parts/machine.ts';
+import type { PartInput } from '../../../sim-core/kernel/parts/part.ts';
 import * as connecting from './connecting.ts';
 import * as ending from './termination.ts';
 import type { DataMessage } from './messages.ts';

@@ -4,8 +4,8 @@
  */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { Address } from '../../../sim-core/base/names.ts';
-import type { Range } from '../../../sim-core/base/integers.ts';
-import type { PartInput } from '../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
+import type { PartInput } from '../../../sim-core/kernel/parts/part.ts';
 import { NO_KEYS, type Keys } from './keys.ts';
 import type { LifecycleCall, Message } from './messages.ts';
 import { DEFAULT_MARKS, type HighWaterMarks, type Pipe } from './pipe.ts';

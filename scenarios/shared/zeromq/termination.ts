@@ -2,7 +2,7 @@
  * Context termination (`zmq_ctx_term`). It wakes every blocked call with `ETERM`, and returns only
  * when the socket is closed and has nothing left to send.
  */
-import type { PartCall } from '../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../sim-core/kernel/parts/effects.ts';
 import type { LifecycleCall, RecvCall, SendCall } from './messages.ts';
 import { recvError } from './receiving.ts';
 import { sendResult } from './sending.ts';

@@ -3,7 +3,7 @@
  * it. Until a subscription arrives, the publisher sends that subscriber nothing.
  */
 import { parseAddress } from '../../../sim-core/base/names.ts';
-import type { Outgoing } from '../../../sim-core/kernel/effects.ts';
+import type { Outgoing } from '../../../sim-core/kernel/parts/effects.ts';
 import { findPipe } from './connecting.ts';
 import type { Fin, LinkChange, Message, ReadyMessage, TopicCommand } from './messages.ts';
 import { updatePipe, type Pipe } from './pipe.ts';

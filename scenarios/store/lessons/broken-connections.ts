@@ -2,10 +2,10 @@
  * Connection resets while a message is in flight. TCP neither loses nor duplicates messages while a
  * connection lasts. A reset loses everything in flight, and neither side learns what was delivered.
  */
-import type { Ratio } from '../../../sim-core/base/integers.ts';
+import type { Ratio } from '../../../sim-core/base/random/integers.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import { when, type TriggeredFault } from '../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
+import { when, type TriggeredFault } from '../../../sim-core/kernel/schedule/script.ts';
 import type { Fault } from '../../../sim-core/network/faults.ts';
 
 /** Larger than the message count of any of these runs. */

@@ -3,7 +3,7 @@
  * together and the clients are further away, so a client's call takes longer than two nodes need to
  * agree.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
+import type { Range } from '../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Network, Rule } from '../../../sim-core/network/rules.ts';
 

@@ -3,10 +3,10 @@
  * clients give up after a call without a reply, so a fault in such a call says nothing about a fix.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
-import { getFields } from '../../../sim-core/base/fields.ts';
-import { holds, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
-import { serializeState } from '../../../sim-core/checkers/monitor-state.ts';
-import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
+import { getFields } from '../../../sim-core/base/text/fields.ts';
+import { holds, type Claim, type Judgement } from '../../../sim-core/checkers/claims/claim.ts';
+import { serializeState } from '../../../sim-core/checkers/claims/monitor-state.ts';
+import type { TraceEvent } from '../../../sim-core/kernel/events/event.ts';
 
 const EVENT_KINDS = ['begin', 'end', 'lose', 'linkDown', 'restart'] as const;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getTone } from '../../../sim-core/lesson/verdict-tone.ts';
+import { getTone } from '../../../sim-core/lesson/words/verdict-tone.ts';
 import { store } from './system.ts';
 import { toScenario } from '../../shared/live/system.ts';
 import { unwrap } from '../../shared/live/testing/play.ts';

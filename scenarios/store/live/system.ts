@@ -1,11 +1,11 @@
 /** A live wrpme store: one server, and clients that race for its entries. */
 import { ms } from '../../../sim-core/base/time.ts';
-import { violated, type Claim } from '../../../sim-core/checkers/claim.ts';
+import { violated, type Claim } from '../../../sim-core/checkers/claims/claim.ts';
 import { executedAtMostOnce } from '../../../sim-core/checkers/exactly-once.ts';
-import { firstBreach, type EventCheck } from '../../../sim-core/checkers/first-breach.ts';
+import { firstBreach, type EventCheck } from '../../../sim-core/checkers/claims/first-breach.ts';
 import { onOperationEnd } from '../../../sim-core/checkers/progress/eventually.ts';
-import type { Fact } from '../../../sim-core/kernel/facts.ts';
-import { defineNode, type Part } from '../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
+import { defineNode, type Part } from '../../../sim-core/kernel/parts/part.ts';
 import { TCP_NEVER_DUPLICATES } from '../../../sim-core/lesson/fault-model.ts';
 import { consoleProgram } from '../../shared/program/console.ts';
 import * as words from '../protocol/claims/words/claim-words.ts';

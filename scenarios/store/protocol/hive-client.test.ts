@@ -1,8 +1,8 @@
 /** Tests the hive client library: lookups, retries, batches and `remove_all`. */
 import { describe, expect, it } from 'vitest';
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
-import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import type { TraceEvent } from '../../../sim-core/kernel/events/event.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, isolate, pause, resume } from '../../../sim-core/network/faults.ts';
 import { runTiny } from '../../../sim-core/testing/tiny.ts';
 import { hiveClient, hiveNode, type HiveClientOptions, type HiveOptions } from './nodes/hive.ts';

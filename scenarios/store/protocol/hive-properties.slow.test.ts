@@ -5,8 +5,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
-import type { NodeReading } from '../../../sim-core/kernel/recorder.ts';
-import { standardStepper, type Stepper } from '../../../sim-core/kernel/stepper.ts';
+import type { NodeReading } from '../../../sim-core/kernel/events/recorder.ts';
+import { standardStepper, type Stepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import {

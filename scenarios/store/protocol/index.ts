@@ -3,7 +3,12 @@
  * programs that use it. Names come from the C API, without the prefix.
  */
 import type { Micros } from '../../../sim-core/base/time.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../../sim-core/kernel/part.ts';
+import {
+  defineNode,
+  definePart,
+  type NodeSpec,
+  type Part,
+} from '../../../sim-core/kernel/parts/part.ts';
 import { lock } from '../../locks/protocol/index.ts';
 import { clientMachine, TIMEOUT } from './nodes/client.machine.ts';
 import type { StorageOptions } from './nodes/durability.ts';

@@ -1,10 +1,10 @@
 /** Tests which concurrent calls wait for each other while the daemon's disk is slow. */
 import { describe, expect, it } from 'vitest';
 import type { Micros } from '../../../sim-core/base/time.ts';
-import { at } from '../../../sim-core/kernel/script.ts';
+import { at } from '../../../sim-core/kernel/schedule/script.ts';
 import { voice } from '../../../sim-core/kernel/testing/voice.ts';
 import { runTiny } from '../../../sim-core/testing/tiny.ts';
-import { hashToId } from '../../../sim-core/base/circle.ts';
+import { hashToId } from '../../shared/circle.ts';
 import { hiveNode, storeServer, type StorageOptions } from './index.ts';
 import type { Migrate, RemoveAllFrom } from './nodes/hive-messages.ts';
 import type { StoreRequest } from './nodes/messages.ts';

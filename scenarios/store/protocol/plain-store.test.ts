@@ -5,8 +5,8 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { NodeSpec, Part } from '../../../sim-core/kernel/part.ts';
-import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
+import type { NodeSpec, Part } from '../../../sim-core/kernel/parts/part.ts';
+import type { TraceEvent } from '../../../sim-core/kernel/events/event.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import { hiveClient, hiveNode, type HiveOptions } from './nodes/hive.ts';
 import { storeClient, storeServer } from './index.ts';

@@ -1,7 +1,7 @@
 /** Reproducible random choices from the engine's keyed RNG, by seed and name. */
 import { assert } from '../../../sim-core/base/assert.ts';
-import { uniformBelow } from '../../../sim-core/base/integers.ts';
-import { keyedRng } from '../../../sim-core/base/rng.ts';
+import { uniformBelow } from '../../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../../sim-core/base/random/rng.ts';
 
 export interface Picker {
   /** Picks one item uniformly. */

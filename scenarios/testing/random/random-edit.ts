@@ -2,10 +2,10 @@
  * One random edit, as a user makes it on the page: a fault together with its repair, if any. Half
  * of the edits are the most common ones, and the rest cover the page's other menus.
  */
-import { ratio } from '../../../sim-core/base/integers.ts';
+import { ratio } from '../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
-import type { TimedFault } from '../../../sim-core/kernel/script.ts';
+import type { TimedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import {
   clockDrift,
   crash,

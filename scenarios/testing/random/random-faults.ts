@@ -3,7 +3,7 @@
  * crashes between effects, swarms, and edits to messages and timers. Targets come from the unedited
  * run, so that most faults and edits take effect.
  */
-import { ratio } from '../../../sim-core/base/integers.ts';
+import { ratio } from '../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';

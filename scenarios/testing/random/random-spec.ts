@@ -2,7 +2,7 @@
  * Random specs: any variant, parameters and seed, with a few faults and edits from
  * `random-faults.ts`.
  */
-import type { Recorder } from '../../../sim-core/kernel/recorder.ts';
+import type { Recorder } from '../../../sim-core/kernel/events/recorder.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { run } from '../../../sim-core/run/run.ts';

@@ -3,10 +3,10 @@
  * the edited run. A diagnosis must explain every violation by an assumption that the run broke.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
-import { combineRecorders } from '../../../sim-core/kernel/recorder.ts';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
-import { describeIntervention } from '../../../sim-core/lesson/describe-fault.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
+import { combineRecorders } from '../../../sim-core/kernel/events/recorder.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
+import { describeIntervention } from '../../../sim-core/lesson/words/describe-fault.ts';
 import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { findTolerance, type Tolerance } from '../../../sim-core/lesson/tolerance.ts';
 import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';

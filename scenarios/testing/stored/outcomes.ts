@@ -1,6 +1,6 @@
 /** A lesson's `outcomes.json`: the outcomes of its question that occur in sampled runs. */
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
-import { createSeedPlayer } from '../../../sim-core/explore/outcome-rates.ts';
+import type { Verdict } from '../../../sim-core/checkers/claims/claim.ts';
+import { createSeedPlayer } from '../../../sim-core/explore/seeds/outcome-rates.ts';
 import { poseQuestion, withQuestionParameters } from '../../../sim-core/lesson/question.ts';
 import type { OutcomeSample, PosedQuestion } from '../../../sim-core/lesson/question.ts';
 import type { SampledOutcomes } from '../../../sim-core/lesson/question.ts';

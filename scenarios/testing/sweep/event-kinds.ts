@@ -3,9 +3,9 @@
  * compares such a run with one in which they all receive every event.
  */
 import { expect, it } from 'vitest';
-import type { Monitor } from '../../../sim-core/checkers/claim.ts';
-import type { Measure } from '../../../sim-core/checkers/measure.ts';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import type { Monitor } from '../../../sim-core/checkers/claims/claim.ts';
+import type { Measure } from '../../../sim-core/checkers/claims/measure.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { buildCluster, runCluster, type RunResult } from '../../../sim-core/run/run.ts';
 import { isDeep } from '../../../sim-core/testing/depth.ts';

@@ -1,9 +1,9 @@
 /** Expectations, stated rates and measures of every variant, over many seeds. */
 import { expect, it } from 'vitest';
-import { classifyConflict } from '../../../sim-core/checkers/claim.ts';
-import { checkRows } from '../../../sim-core/explore/check.ts';
-import { pairRows } from '../../../sim-core/explore/pairs.ts';
-import { tallyRuns, type Tally } from '../../../sim-core/explore/tally.ts';
+import { classifyConflict } from '../../../sim-core/checkers/claims/claim.ts';
+import { checkRows } from '../../../sim-core/explore/seeds/check.ts';
+import { pairRows } from '../../../sim-core/explore/seeds/pairs.ts';
+import { tallyRuns, type Tally } from '../../../sim-core/explore/seeds/tally.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { isDeep } from '../../../sim-core/testing/depth.ts';

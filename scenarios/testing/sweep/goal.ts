@@ -1,7 +1,7 @@
 /** Lesson goals. Each is solvable, detects its solution, and is unsolved before the first edit. */
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
-import { needsIntervention, watchGoal } from '../../../sim-core/run/goal.ts';
+import { needsIntervention, watchGoal } from '../../../sim-core/run/display/goal.ts';
 import { buildCluster, runCluster } from '../../../sim-core/run/run.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 

@@ -10,8 +10,8 @@ import {
   type PosedRun,
 } from '../stored/outcomes.ts';
 import { canonical, type LooseJson } from '../../../sim-core/base/json.ts';
-import { tallyResults, type Tally } from '../../../sim-core/explore/tally.ts';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import { tallyResults, type Tally } from '../../../sim-core/explore/seeds/tally.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import { poseQuestion } from '../../../sim-core/lesson/question.ts';
 import { recordRunHistory } from '../../../sim-core/lesson/run-history.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { listAskedSpecs, listSampleSeeds, sampleQuestion } from '../stored/outcomes.ts';
-import { findQuestion } from '../../../sim-core/explore/outcome-rates.ts';
+import { findQuestion } from '../../../sim-core/explore/seeds/outcome-rates.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { FEW_SEEDS, PREDICTION_SEEDS, type LessonRuns } from './lesson-runs.ts';

@@ -1,10 +1,10 @@
 /** Property tests of runs, over random specs of a lesson. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Choices } from '../../../sim-core/base/choices.ts';
-import { keyedRng } from '../../../sim-core/base/rng.ts';
-import { canEnumerate } from '../../../sim-core/explore/check-interleavings.ts';
-import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import type { Choices } from '../../../sim-core/base/random/choices.ts';
+import { keyedRng } from '../../../sim-core/base/random/rng.ts';
+import { canEnumerate } from '../../../sim-core/explore/exhaustive/check-interleavings.ts';
+import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
 import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { matchesLink, type LinkFilter } from '../../../sim-core/network/rules.ts';
 import { buildCluster, run, runCluster } from '../../../sim-core/run/run.ts';

@@ -1,6 +1,6 @@
 /** Lesson questions. In every run exactly one choice is correct, and the run determines which. */
 import { expect, it } from 'vitest';
-import { findQuestion } from '../../../sim-core/explore/outcome-rates.ts';
+import { findQuestion } from '../../../sim-core/explore/seeds/outcome-rates.ts';
 import { withQuestionParameters, type PosedQuestion } from '../../../sim-core/lesson/question.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';

@@ -5,8 +5,8 @@
  * A small sample cannot show that a rare violation is too rare, or a frequent one too frequent. A
  * sample therefore grows until it has both outcomes, or until the lack of one rejects the rate.
  */
-import { testRate } from '../../../sim-core/explore/binomial.ts';
-import { lessonRows } from '../../../sim-core/explore/lesson-rows.ts';
+import { testRate } from '../../../sim-core/explore/seeds/binomial.ts';
+import { lessonRows } from '../../../sim-core/explore/seeds/lesson-rows.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { createSpec, getSampleSize, type LessonRuns } from './lesson-runs.ts';

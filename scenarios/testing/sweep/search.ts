@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { checkOrders } from '../orders.ts';
-import { canEnumerate } from '../../../sim-core/explore/check-interleavings.ts';
+import { canEnumerate } from '../../../sim-core/explore/exhaustive/check-interleavings.ts';
 import type { SearchOptions, SearchReport } from '../../../sim-core/reports/search.ts';
-import { searchAll } from '../../../sim-core/explore/states/search.ts';
+import { searchAll } from '../../../sim-core/explore/exhaustive/search.ts';
 import type { MinimalModel, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { buildCluster, run } from '../../../sim-core/run/run.ts';
-import { withSteps } from '../../../sim-core/run/steps.ts';
+import { withSteps } from '../../../sim-core/spec/steps.ts';
 import { compareWalksWithRuns } from '../../../sim-core/testing/paths.ts';
 import { searchBothWays } from '../../../sim-core/testing/reference-search.ts';
 import { searchLesson } from '../search-lesson.ts';

@@ -1,13 +1,13 @@
 /** Shrinking of a lesson's failing run. The result's link must violate the same claim. */
 import { expect, it } from 'vitest';
-import type { MinimizeOptions } from '../../../sim-core/explore/minimize.ts';
-import { shrink } from '../../../sim-core/explore/shrink.ts';
+import type { MinimizeOptions } from '../../../sim-core/explore/shrink/minimize.ts';
+import { shrink } from '../../../sim-core/explore/shrink/shrink.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { ShrinkReport } from '../../../sim-core/reports/search.ts';
-import { describeSteps, openGuidedTrace } from '../../../sim-core/run/describe-steps.ts';
+import { describeSteps, openGuidedTrace } from '../../../sim-core/run/steps/describe-steps.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { run, runCluster, type RunResult } from '../../../sim-core/run/run.ts';
-import { withSteps } from '../../../sim-core/run/steps.ts';
+import { withSteps } from '../../../sim-core/spec/steps.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
-import { runForDisplay, type RunPayload } from '../../../sim-core/run/display-run.ts';
+import { runForDisplay, type RunPayload } from '../../../sim-core/run/display/display-run.ts';
 import type { Intervention } from '../../../sim-core/spec/spec.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 

@@ -2,7 +2,7 @@
  * The legibility rules. They read only traces and what is painted, so a lesson's author cannot tune
  * them. `docs/internals/performance.md` states the rules.
  */
-import { count } from '../../../sim-core/base/format.ts';
+import { count } from '../../../sim-core/base/text/format.ts';
 import { isInWindow, listHiddenCauses } from './causes.ts';
 import { measureClutter } from './clutter.ts';
 import { findCoverage } from './coverage.ts';

@@ -1,5 +1,5 @@
 /** Additions to the diagram. They change no state, so they cost the model checker nothing. */
-import type { VertexStyle } from '../../kernel/drawing.ts';
+import type { VertexStyle } from '../../kernel/parts/drawing.ts';
 import type { Who } from './node.ts';
 
 export interface Draw {

@@ -1,5 +1,5 @@
 /** The options of `sim.lesson`, `sim.question` and `sim.step`. Line breaks count as spaces. */
-import type { Drawing } from '../../kernel/drawing.ts';
+import type { Drawing } from '../../kernel/parts/drawing.ts';
 import type { History, Mark } from './history.ts';
 import type { MessageType } from './node.ts';
 import type { Nodes } from './role.ts';

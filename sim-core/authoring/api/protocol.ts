@@ -1,5 +1,5 @@
 /** The entry point of the API for writing protocols. See `docs/reference/protocol-api.md`. */
-import { API_VERSION } from '../../base/api-version.ts';
+import { API_VERSION } from '../../conventions/api-version.ts';
 import { findCallingFile } from '../program/errors.ts';
 import type { AnyMessages } from './node.ts';
 import type { Sim } from './sim.ts';

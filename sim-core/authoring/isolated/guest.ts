@@ -3,7 +3,7 @@
  * tamper with everything here, so the host trusts no reply (`isolated-program.ts`).
  */
 import { assert } from '../../base/assert.ts';
-import { realm } from '../../base/realm.ts';
+import { realm } from '../../conventions/realm.ts';
 import { err, ok, toProblem, type Result } from '../../base/result.ts';
 import { listWriters } from '../engines/field-writers.ts';
 import type { Build, ClaimSource, KeepingCopy } from '../program/program.ts';

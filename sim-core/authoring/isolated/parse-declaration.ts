@@ -1,8 +1,8 @@
 /** Validates the declaration that a sandbox returns, so that the engine can rely on it. */
 import { MAX_DELAY } from '../../base/time.ts';
 import * as z from 'zod/mini';
-import { FEATURES, MAX_TASK_LENGTH, type Assignment } from '../../base/assignment.ts';
-import { CLASS, isOwnKey } from '../../base/packed.ts';
+import { FEATURES, MAX_TASK_LENGTH, type Assignment } from '../../conventions/assignment.ts';
+import { CLASS, isOwnKey } from '../../conventions/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import { MODELS_BY_CLAIM } from '../../checkers/protocol-models.ts';

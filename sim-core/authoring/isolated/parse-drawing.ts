@@ -1,7 +1,7 @@
 /** Validates a drawing that a sandbox returns. */
 import { MAX_DELAY } from '../../base/time.ts';
 import * as z from 'zod/mini';
-import { VERTEX_STYLES, type Drawing } from '../../kernel/drawing.ts';
+import { VERTEX_STYLES, type Drawing } from '../../kernel/parts/drawing.ts';
 import { integer, list, TITLE, type Schema } from './schemas.ts';
 
 export function createDrawingSchema(nodes: readonly string[]) {

@@ -2,11 +2,11 @@
  * Validates the exact values in a sandbox's reply. Other code reads them in place of the packed
  * values, so one that differed could carry data past the diagram and an assignment's rules.
  */
-import { getFields, isObject, type Fields } from '../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { CLASS, dropSubclasses, isOwnKey, ITEMS, MAP, SET } from '../../base/packed.ts';
-import { describes } from '../../base/plain-order.ts';
-import type { Effect } from '../../kernel/effects.ts';
+import { CLASS, dropSubclasses, isOwnKey, ITEMS, MAP, SET } from '../../conventions/packed.ts';
+import { describes } from '../../conventions/plain-order.ts';
+import type { Effect } from '../../kernel/parts/effects.ts';
 import type { RoleDeclaration } from '../program/declaration.ts';
 import { EXACT_FIELD, isExactObject } from '../program/fidelity.ts';
 import { toBody } from '../program/payload.ts';

@@ -1,8 +1,8 @@
 /** The schemas of the lesson, the question and the steps that a sandbox declares. */
 import * as z from 'zod/mini';
-import { MAX_SEED } from '../../base/rng.ts';
-import { EVENT_KINDS } from '../../kernel/event.ts';
-import type { Pattern } from '../../kernel/pattern.ts';
+import { MAX_SEED } from '../../base/random/rng.ts';
+import { EVENT_KINDS } from '../../kernel/events/event.ts';
+import type { Pattern } from '../../kernel/events/pattern.ts';
 import { MAX_EVENT_DEPTH, MAX_OUTCOMES, MAX_PROSE_LENGTH } from '../program/lesson.ts';
 import { VARIANT_KINDS } from '../program/lesson.ts';
 import type * as Declared from '../program/lesson.ts';

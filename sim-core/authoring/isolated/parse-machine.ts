@@ -1,8 +1,8 @@
 /** Validates the structure of a user's XState machine, and the replies of its functions. */
 import * as z from 'zod/mini';
-import { isOwnKey } from '../../base/packed.ts';
+import { isOwnKey } from '../../conventions/packed.ts';
 import { ok, type Result } from '../../base/result.ts';
-import type { Effect } from '../../kernel/effects.ts';
+import type { Effect } from '../../kernel/parts/effects.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
 import {

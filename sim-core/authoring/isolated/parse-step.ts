@@ -1,10 +1,10 @@
 /** Validates the step that a sandbox returns. It may do only what a node can do through the API. */
 import * as z from 'zod/mini';
-import { getFields, type Fields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
 import { address } from '../../base/names.ts';
-import { CLASS, isOwnKey } from '../../base/packed.ts';
+import { CLASS, isOwnKey } from '../../conventions/packed.ts';
 import { ok, type Problem, type Result } from '../../base/result.ts';
-import type { Effect, Outgoing } from '../../kernel/effects.ts';
+import type { Effect, Outgoing } from '../../kernel/parts/effects.ts';
 import { findHistoryModel } from '../../checkers/protocol-models.ts';
 import { hasNoDuplicates } from '../../spec/field-schemas.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';

@@ -1,12 +1,12 @@
 /** Building blocks for the schemas of a sandbox's replies, and the parser of those replies. */
 import { MAX_DELAY } from '../../base/time.ts';
 import * as z from 'zod/mini';
-import type { Fields } from '../../base/fields.ts';
-import type { Range } from '../../base/integers.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import type { Range } from '../../base/random/integers.ts';
 import type { Json } from '../../base/json.ts';
 import { err, ok, toProblem, type Problem, type Result } from '../../base/result.ts';
-import { escapeTimer, unescapeTimer } from '../../base/timer-names.ts';
-import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
+import { escapeTimer, unescapeTimer } from '../../conventions/timer-names.ts';
+import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/parts/command-spec.ts';
 import { ratio } from '../../spec/field-schemas.ts';
 import { MAP, SET } from '../program/data.ts';
 

@@ -2,11 +2,11 @@
  * Combines an assignment with a submission. The submission supplies only the state and the code of
  * the roles under test. The assignment supplies the nodes, faults, claims and all the rest.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import type { NodeView } from '../../kernel/system-view.ts';
-import { formatList } from '../../base/format.ts';
-import { formatKey } from '../../base/packed.ts';
+import type { NodeView } from '../../kernel/events/system-view.ts';
+import { formatList } from '../../base/text/format.ts';
+import { formatKey } from '../../conventions/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { combineCopies } from './combine-copies.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';

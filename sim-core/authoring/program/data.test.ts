@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ORDINARY_DATA } from '../../testing/ordinary-data.ts';
-import { getVerdict, loadBody, loadSource } from '../../testing/user-protocol.ts';
+import { ORDINARY_DATA } from '../../testing/authoring/ordinary-data.ts';
+import { getVerdict, loadBody, loadSource } from '../../testing/authoring/user-protocol.ts';
 import { ClassTable, collectClasses } from './classes.ts';
 import { formatData, pack, unpack } from './data.ts';
 

@@ -1,20 +1,20 @@
 /**
- * Packing. A user's code changes ordinary values, and the engine keeps JSON (`base/packed.ts`).
+ * Packing. A user's code changes ordinary values, and the engine keeps JSON (`conventions/packed.ts`).
  * Packing sorts keys and members, and copies shared objects, so that equal data has one form. An
  * exact value (`fidelity.ts`) keeps what that loses. Runs with the old rules have none, so they
  * depend on the sorted order.
  */
-import { isObject, type Fields } from '../../base/fields.ts';
+import { isObject, type Fields } from '../../base/text/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
-import { CLASS, escapeKey, formatKey, ITEMS, LITERAL, MAP, SET } from '../../base/packed.ts';
-import { dropSubclasses, isAtomic } from '../../base/packed.ts';
+import { CLASS, escapeKey, formatKey, ITEMS, LITERAL, MAP, SET } from '../../conventions/packed.ts';
+import { dropSubclasses, isAtomic } from '../../conventions/packed.ts';
 import { CALL_ID, getPackedCallId, peekCallId, watchCallId } from './call-id-reads.ts';
 import { classes, type Constructor, type Layout } from './classes.ts';
 import { UsageError } from './errors.ts';
 import { createInstance, listParts, writeField } from './instances.ts';
 
-export { formatData, MAP, SET } from '../../base/packed.ts';
+export { formatData, MAP, SET } from '../../conventions/packed.ts';
 
 /**
  * Packs a value, and throws if it is not data.

@@ -3,7 +3,7 @@
  * one is plain arithmetic, and its local time is UTC. The conversions between days and dates are
  * Howard Hinnant's `days_from_civil` and `civil_from_days`.
  */
-import { quoted } from '../../base/quoted.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { UsageError } from './errors.ts';
 import { noteSubstitute } from './substitutes.ts';
 

@@ -1,13 +1,13 @@
 /** What a protocol's `describe` has declared, as validated JSON. Times are in microseconds. */
-import type { Assignment } from '../../base/assignment.ts';
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import type { DownLimit } from '../../base/down-limits.ts';
-import type { Fields } from '../../base/fields.ts';
-import type { Range, Ratio } from '../../base/integers.ts';
+import type { Assignment } from '../../conventions/assignment.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import type { DownLimit } from '../../conventions/down-limits.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import type { Range, Ratio } from '../../base/random/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
-import type { ArgumentSpec } from '../../kernel/command-spec.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
+import type { ArgumentSpec } from '../../kernel/parts/command-spec.ts';
 import type { LessonDeclaration, QuestionDeclaration, StepDeclaration } from './lesson.ts';
 import type { MachineDeclaration } from './machine.ts';
 

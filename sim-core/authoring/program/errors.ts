@@ -1,6 +1,6 @@
 /** Errors in a user's protocol, and the source lines that they point to. */
-import { formatAlternatives } from '../../base/format.ts';
-import { nearest } from '../../base/nearest.ts';
+import { formatAlternatives } from '../../base/text/format.ts';
+import { nearest } from '../../base/text/nearest.ts';
 import { withLine, type ErrorCode, type Problem } from '../../base/result.ts';
 import { describeLine, getLineBase, isInPackage } from '../../base/source-line.ts';
 

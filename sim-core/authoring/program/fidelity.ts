@@ -13,7 +13,7 @@
  */
 import type { Json } from '../../base/json.ts';
 
-export { EXACT_FIELD } from '../../base/exact.ts';
+export { EXACT_FIELD } from '../../conventions/exact.ts';
 
 /** Among a context's exact values: the objects that each waiting script may hold, by its name. */
 export const HELD = '$held';

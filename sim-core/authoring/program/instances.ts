@@ -1,5 +1,5 @@
 /** Takes a class instance apart, and builds one from its parts. `data.ts` packs the parts. */
-import { escapeKey, formatKey, isPrivateKey, ITEMS, MAP, SET } from '../../base/packed.ts';
+import { escapeKey, formatKey, isPrivateKey, ITEMS, MAP, SET } from '../../conventions/packed.ts';
 import { classes, createBlank, findBuiltIn, isArrowField, type Layout } from './classes.ts';
 import { UtcDate } from './date.ts';
 

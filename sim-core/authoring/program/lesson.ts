@@ -1,5 +1,5 @@
 /** What `sim.lesson`, `sim.question` and `sim.step` have declared. Names are as written. */
-import type { Pattern } from '../../kernel/pattern.ts';
+import type { Pattern } from '../../kernel/events/pattern.ts';
 
 export const VARIANT_KINDS = ['buggy', 'tempting', 'fixed', 'correct'] as const;
 

@@ -1,12 +1,12 @@
 /** A user's XState machine at the boundary: its structure as JSON, with numbered functions. */
-import { getFields, isObject, type Fields } from '../../base/fields.ts';
-import type { Range } from '../../base/integers.ts';
+import { getFields, isObject, type Fields } from '../../base/text/fields.ts';
+import type { Range } from '../../base/random/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Problem } from '../../base/result.ts';
-import type { ArgumentSpec } from '../../kernel/command-spec.ts';
-import type { Effect } from '../../kernel/effects.ts';
-import type { Input } from '../../kernel/stepper.ts';
-import type { NodeView } from '../../kernel/system-view.ts';
+import type { ArgumentSpec } from '../../kernel/parts/command-spec.ts';
+import type { Effect } from '../../kernel/parts/effects.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
+import type { NodeView } from '../../kernel/events/system-view.ts';
 import { RUNTIME_FIELD, type CallIdReads } from './program.ts';
 
 /** The statechart of a role's machine, or of a child machine. */

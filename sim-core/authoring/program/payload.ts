@@ -2,10 +2,10 @@
  * Message bodies as kernel payloads. The kernel merges a payload into its input, so a body field
  * that has the name of an input field gets a `$` prefix. The runtime adds `$` fields of its own.
  */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { CLASS, isOwnKey } from '../../base/packed.ts';
-import type { Input } from '../../kernel/stepper.ts';
+import { CLASS, isOwnKey } from '../../conventions/packed.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
 
 export const ESCAPED_FIELDS: readonly string[] = ['type', 'from', 'request', 'replyTo'];
 

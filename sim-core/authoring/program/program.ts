@@ -6,15 +6,15 @@
  *
  * Every method is pure, and none throws because of a mistake in the user's code.
  */
-import type { Observations, TestReport } from '../../base/courses.ts';
-import { getFields, type Fields } from '../../base/fields.ts';
+import type { Observations, TestReport } from '../../conventions/courses.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { getDetails, toProblem, type Problem, type Result } from '../../base/result.ts';
 import { toLineNumber } from '../../base/source-line.ts';
 import type { Micros } from '../../base/time.ts';
-import type { Effect } from '../../kernel/effects.ts';
-import type { Input } from '../../kernel/stepper.ts';
-import type { MessageView, NodeView } from '../../kernel/system-view.ts';
+import type { Effect } from '../../kernel/parts/effects.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
+import type { MessageView, NodeView } from '../../kernel/events/system-view.ts';
 import type { Declaration } from './declaration.ts';
 import type { MachineReply, MachineRequest } from './machine.ts';
 

@@ -2,11 +2,11 @@
  * Holds a submission to an assignment's rules. The checks run outside its sandbox, on each step's
  * reply, so they hold whatever the submission's code does.
  */
-import { describeForbidden, describeSends } from '../../base/assignment.ts';
-import type { Assignment, Feature } from '../../base/assignment.ts';
-import { getFields } from '../../base/fields.ts';
+import { describeForbidden, describeSends } from '../../conventions/assignment.ts';
+import type { Assignment, Feature } from '../../conventions/assignment.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { err, ok } from '../../base/result.ts';
-import type { Effect } from '../../kernel/effects.ts';
+import type { Effect } from '../../kernel/parts/effects.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';
 import { PAST_FIELD } from './payload.ts';
 import { failStep, GHOST_FIELD } from './program.ts';

@@ -1,11 +1,11 @@
 /**
  * An activation is one step of one node: the effects that its code requests, and the values that it
  * draws. Code that needs a value which the kernel has not supplied yet is stopped by an exception.
- * The kernel then repeats the step with that value (`Request` in `kernel/effects.ts`).
+ * The kernel then repeats the step with that value (`Request` in `kernel/parts/effects.ts`).
  */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { Hash64 } from '../../base/hash.ts';
-import { uniformBelow } from '../../base/integers.ts';
+import { uniformBelow } from '../../base/random/integers.ts';
 import type { Json } from '../../base/json.ts';
 import {
   DRAWN,
@@ -14,7 +14,7 @@ import {
   type Answers,
   type Effect,
   type Request,
-} from '../../kernel/effects.ts';
+} from '../../kernel/parts/effects.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { findLine, UsageError } from '../program/errors.ts';
 import type { VectorClock } from '../program/program.ts';

@@ -1,7 +1,12 @@
 /** Any argument gives a run, a verdict or an error message, and never throws out of the engine. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { replayLink, TestProtocol, toLink, toSource } from '../../testing/user-protocol.ts';
+import {
+  replayLink,
+  TestProtocol,
+  toLink,
+  toSource,
+} from '../../testing/authoring/user-protocol.ts';
 import { loadTrustedScenario } from '../source/load-trusted.ts';
 
 const VALUES = [

@@ -1,8 +1,8 @@
 /** Validation of the arguments of the API. Types are erased, so any value can arrive here. */
 import { MAX_DELAY } from '../../base/time.ts';
-import { getFields, type Fields } from '../../base/fields.ts';
-import { ratio, type Range, type Ratio } from '../../base/integers.ts';
-import { isInputType } from '../../kernel/stepper.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
+import { ratio, type Range, type Ratio } from '../../base/random/integers.ts';
+import { isInputType } from '../../kernel/parts/stepper.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';

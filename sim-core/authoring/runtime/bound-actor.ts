@@ -1,8 +1,8 @@
 /** A bound actor, which stands for a promise or a callback: a request, or a choice after a time. */
-import { formatAlternatives } from '../../base/format.ts';
+import { formatAlternatives } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
-import { formatShortData } from '../../base/packed.ts';
-import type { Input } from '../../kernel/stepper.ts';
+import { formatShortData } from '../../conventions/packed.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
 import { pack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { LocalActionBody } from '../program/machine.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../base/computation.ts';
 import { shrinkProtocol } from '../../explore/shrink-protocol.ts';
-import { getVerdict, listEvents, loadBody, unwrap } from '../../testing/user-protocol.ts';
+import { getVerdict, listEvents, loadBody, unwrap } from '../../testing/authoring/user-protocol.ts';
 
 const coin = (settings, options = "['x', 'y', 'z']") => `
   const a = sim.role('a', { count: 3, state: { got: null } });

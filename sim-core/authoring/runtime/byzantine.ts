@@ -1,5 +1,5 @@
 /** Traitors during a run. The set of traitors is a shared choice, and each lie is a choice. */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';

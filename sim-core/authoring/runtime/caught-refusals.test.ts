@@ -1,9 +1,9 @@
 /** A refusal fails the step even if the code catches it. */
 import { expect, test } from 'vitest';
 import { packCode } from '../../spec/protocol-code.ts';
-import { loadMachine, writeMachine } from '../../testing/user-machine.ts';
-import { getVerdict, loadBody, loadSource } from '../../testing/user-protocol.ts';
-import { TestProtocol, toSource, unwrap } from '../../testing/user-protocol.ts';
+import { loadMachine, writeMachine } from '../../testing/authoring/user-machine.ts';
+import { getVerdict, loadBody, loadSource } from '../../testing/authoring/user-protocol.ts';
+import { TestProtocol, toSource, unwrap } from '../../testing/authoring/user-protocol.ts';
 import { findDifference } from '../source/differences.ts';
 import { compileSource } from '../source/link.ts';
 import { loadTrustedScenario } from '../source/load-trusted.ts';

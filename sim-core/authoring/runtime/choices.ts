@@ -2,8 +2,8 @@
 import { hashText } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
-import { formatShortData } from '../../base/packed.ts';
-import { CONFLICTING_CHOICE } from '../../kernel/effects.ts';
+import { formatShortData } from '../../conventions/packed.ts';
+import { CONFLICTING_CHOICE } from '../../kernel/parts/effects.ts';
 import { pack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';

@@ -1,7 +1,7 @@
 /** The calling convention of compiled source (`source/compile.ts`). */
 import * as xstate from 'xstate';
-import { quoted } from '../../base/quoted.ts';
-import { stripNpm, XSTATE_MODULES } from '../../base/machine-file.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { stripNpm, XSTATE_MODULES } from '../../conventions/machine-file.ts';
 import { protocol } from '../api/protocol.ts';
 import { findLine, listLines, SCRIPT_LINES } from '../program/errors.ts';
 import type { ProtocolModule } from './create-program.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const listNotes = (code: string) =>
   loadBody(`sim.role('a', { count: 2 }).onStart(() => { ${code} });`).listNotes();

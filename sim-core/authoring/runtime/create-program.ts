@@ -1,5 +1,5 @@
 /** Turns a protocol into a `Program`, which runs the user's code in this JavaScript realm. */
-import { API_VERSION } from '../../base/api-version.ts';
+import { API_VERSION } from '../../conventions/api-version.ts';
 import { assert } from '../../base/assert.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isInPackage } from '../../base/source-line.ts';

@@ -1,5 +1,10 @@
 /** `sim.assignment`: declares the part of a protocol that is left to the student. */
-import { FEATURES, MAX_TASK_LENGTH, type Assignment, type Feature } from '../../base/assignment.ts';
+import {
+  FEATURES,
+  MAX_TASK_LENGTH,
+  type Assignment,
+  type Feature,
+} from '../../conventions/assignment.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { toList, toEventType, toOptions, toText, toTitle } from './arguments.ts';
 import { show } from './show.ts';

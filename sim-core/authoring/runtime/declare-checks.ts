@@ -1,6 +1,6 @@
 /** Declarations of variants, parameters, claims and the model checker's budgets. */
 import type { AnyModel } from '../../checkers/models/all.ts';
-import { escapeTimer, unescapeTimer } from '../../base/timer-names.ts';
+import { escapeTimer, unescapeTimer } from '../../conventions/timer-names.ts';
 import { pack } from '../program/data.ts';
 import {
   ADDED_CLAIM_IDS,

@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { LivePlayer } from '../../run/live/player.ts';
-import { getVerdict, listEvents, loadBody, replayLink } from '../../testing/user-protocol.ts';
-import { toLink, unwrap } from '../../testing/user-protocol.ts';
+import {
+  getVerdict,
+  listEvents,
+  loadBody,
+  replayLink,
+} from '../../testing/authoring/user-protocol.ts';
+import { toLink, unwrap } from '../../testing/authoring/user-protocol.ts';
 
 function goLive(body) {
   const { scenario, spec } = loadBody(body);

@@ -1,5 +1,5 @@
 /** `role.command`: declares a command, and converts the words that a user gives it. */
-import { type ArgumentSpec, MAX_ARGUMENTS } from '../../kernel/command-spec.ts';
+import { type ArgumentSpec, MAX_ARGUMENTS } from '../../kernel/parts/command-spec.ts';
 import { findLine, UsageError } from '../program/errors.ts';
 import { toFunction, toName } from './arguments.ts';
 import { show } from './show.ts';

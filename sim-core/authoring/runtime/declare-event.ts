@@ -1,7 +1,7 @@
 /** Converts the events that a lesson names, such as `{ mark: 'applied', nth: 2 }`, to patterns. */
-import type { Fields } from '../../base/fields.ts';
-import { formatList } from '../../base/format.ts';
-import type { Pattern } from '../../kernel/pattern.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import { formatList } from '../../base/text/format.ts';
+import type { Pattern } from '../../kernel/events/pattern.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { MAX_EVENT_DEPTH, type EventDeclaration } from '../program/lesson.ts';
 import { toPayload } from '../program/payload.ts';

@@ -1,5 +1,5 @@
 /** Declarations of the network, faults and clocks. One that could have no effect is rejected. */
-import type { DownLimit } from '../../base/down-limits.ts';
+import type { DownLimit } from '../../conventions/down-limits.ts';
 import { formatTime, HOUR, MAX_DELAY, ms, type Micros } from '../../base/time.ts';
 import type {
   ClockDeclaration,

@@ -1,6 +1,6 @@
 /** `sim.lesson`, `sim.question` and `sim.step`: the texts that make a protocol a lesson. */
-import { MAX_SEED } from '../../base/rng.ts';
-import type { Pattern } from '../../kernel/pattern.ts';
+import { MAX_SEED } from '../../base/random/rng.ts';
+import type { Pattern } from '../../kernel/events/pattern.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { isCatchAll, MAX_OUTCOMES, MAX_PROSE_LENGTH, VARIANT_KINDS } from '../program/lesson.ts';
 import type * as Declared from '../program/lesson.ts';

@@ -1,8 +1,8 @@
 /** `sim.machine`: declares a role whose nodes run an XState machine. */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { canonical } from '../../base/json.ts';
-import { formatKey } from '../../base/packed.ts';
-import { unescapeTimer } from '../../base/timer-names.ts';
+import { formatKey } from '../../conventions/packed.ts';
+import { unescapeTimer } from '../../conventions/timer-names.ts';
 import { pack } from '../program/data.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';

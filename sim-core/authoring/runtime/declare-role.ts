@@ -1,7 +1,7 @@
 /** `sim.role`: declares a role, and returns the object with which its handlers are registered. */
-import type { Fields } from '../../base/fields.ts';
-import { majoritySize } from '../../base/integers.ts';
-import { CLASS, formatKey, listOwnFields, LITERAL } from '../../base/packed.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import { majoritySize } from '../../base/random/integers.ts';
+import { CLASS, formatKey, listOwnFields, LITERAL } from '../../conventions/packed.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { toFunction, toInteger, toList, toEventType, toName, toOptions } from './arguments.ts';
 import type { Options } from './arguments.ts';

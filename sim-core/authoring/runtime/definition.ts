@@ -15,7 +15,7 @@ import type { ClosureReader } from './closures.ts';
 import { toList } from './arguments.ts';
 import { show } from './show.ts';
 import { canWaitFor, type Waits } from './waits.ts';
-import type { NodeView } from '../../kernel/system-view.ts';
+import type { NodeView } from '../../kernel/events/system-view.ts';
 
 export interface UserFunction extends Located {
   readonly call: (...args: unknown[]) => unknown;

@@ -1,7 +1,7 @@
 /** Describes a statechart as JSON, and numbers its functions. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { escapeKey } from '../../base/packed.ts';
-import { listStates } from '../../kernel/stepper.ts';
+import { escapeKey } from '../../conventions/packed.ts';
+import { listStates } from '../../kernel/parts/stepper.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { MAX_MICROSTEPS, ROUTE } from '../program/machine.ts';
 import type { ChartDeclaration, FunctionDeclaration } from '../program/machine.ts';

@@ -1,6 +1,6 @@
 /** Calls a protocol's `describe` with a `sim` that collects its declarations. */
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import type { DownLimit } from '../../base/down-limits.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import type { DownLimit } from '../../conventions/down-limits.ts';
 import { MODELS_BY_CLAIM, PUBLIC_MODELS } from '../../checkers/protocol-models.ts';
 import type { Protocol } from '../api/protocol.ts';
 import type { Sim } from '../api/sim.ts';

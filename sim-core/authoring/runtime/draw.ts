@@ -1,6 +1,6 @@
 /** The `me.draw` of a node. `api/draw.ts` documents each method. */
 import { MAX_DELAY } from '../../base/time.ts';
-import { VERTEX_STYLES, type Drawing } from '../../kernel/drawing.ts';
+import { VERTEX_STYLES, type Drawing } from '../../kernel/parts/drawing.ts';
 import type { Draw } from '../api/draw.ts';
 import { formatData, pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';

@@ -1,6 +1,6 @@
 /** The initial context of a role's machine. It is computed once, unless it can vary. */
-import type { Fields } from '../../base/fields.ts';
-import { formatList } from '../../base/format.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import { formatList } from '../../base/text/format.ts';
 import { classes, shareFunctions } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, UsageError } from '../program/errors.ts';

@@ -1,6 +1,6 @@
 /** XState's built-in actions as data: which ones a node supports, and their lines. */
-import { formatList } from '../../base/format.ts';
-import { escapeTimer } from '../../base/timer-names.ts';
+import { formatList } from '../../base/text/format.ts';
+import { escapeTimer } from '../../conventions/timer-names.ts';
 import { UsageError } from '../program/errors.ts';
 import type { FunctionDeclaration } from '../program/machine.ts';
 import { writeIgnore } from '../program/substitutes.ts';

@@ -1,5 +1,5 @@
 /** The option `actors` of `sim.machine`, which says what each invoked actor does. */
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { run } from '../../run/run.ts';
-import { loadMachine, send } from '../../testing/user-machine.ts';
-import { getVerdict, listEvents } from '../../testing/user-protocol.ts';
+import { loadMachine, send } from '../../testing/authoring/user-machine.ts';
+import { getVerdict, listEvents } from '../../testing/authoring/user-protocol.ts';
 
 describe('an optional field', () => {
   const claim = (text) => `${send('go')} sim.atEnd('a', () => ${text});`;

@@ -1,6 +1,6 @@
 /** One call of a function of a user's machine. XState itself runs in `scenario/`. */
 import { assert } from '../../base/assert.ts';
-import { getFields, getOwn, type Fields } from '../../base/fields.ts';
+import { getFields, getOwn, type Fields } from '../../base/text/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, describeError, UsageError } from '../program/errors.ts';

@@ -1,6 +1,6 @@
 /** A machine's events as the commands of a live run, and the events of its child machines. */
 import { getItem } from '../../base/checked.ts';
-import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
+import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/parts/command-spec.ts';
 import { pack, unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { matchesType, nameChild, type MachineDeclaration } from '../program/machine.ts';

@@ -1,7 +1,7 @@
 /** A machine's context. Unlike a role's state, it may gain fields that it did not start with. */
-import { getFields, type Fields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { CLASS, formatKey, isOwnKey } from '../../base/packed.ts';
+import { CLASS, formatKey, isOwnKey } from '../../conventions/packed.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { RoleDefinition } from './definition.ts';

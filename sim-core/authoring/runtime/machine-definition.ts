@@ -1,6 +1,6 @@
 /** A user's XState machine on the runtime's side: what `sim.machine` collects about it. */
 import type { AnyStateMachine } from 'xstate';
-import type { Range } from '../../base/integers.ts';
+import type { Range } from '../../base/random/integers.ts';
 import type { ChartDeclaration } from '../program/machine.ts';
 import type { Options } from './arguments.ts';
 import type { RoleDefinition, RoleMachine } from './definition.ts';

@@ -1,8 +1,8 @@
 /** The events that a machine's functions get, from the kernel's inputs and from packed events. */
 import { matchesState, type StateValue } from 'xstate';
-import { getFields, isObject, type Fields } from '../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import type { Input } from '../../kernel/stepper.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
 import { keepIds, watchCallId } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';

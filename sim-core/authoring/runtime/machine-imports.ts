@@ -4,9 +4,9 @@
  */
 import { createActor, createMachine, setup, SimulatedClock } from 'xstate';
 import { type AnyActorLogic, type AnyStateMachine } from 'xstate';
-import { stripNpm, VIEW_PACKAGES } from '../../base/machine-file.ts';
-import { quoted } from '../../base/quoted.ts';
-import { listStates } from '../../kernel/stepper.ts';
+import { stripNpm, VIEW_PACKAGES } from '../../conventions/machine-file.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { listStates } from '../../kernel/parts/stepper.ts';
 import { blameMachine, describeError, UsageError } from '../program/errors.ts';
 import { checkValue, createStandIn, noteSkipped } from './stand-ins.ts';
 

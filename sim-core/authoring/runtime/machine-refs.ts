@@ -5,7 +5,7 @@
  * primitive an `id`. If the realm has other code, such as a user's tests, that object has the
  * accessors only while a function of a machine runs.
  */
-import { realm } from '../../base/realm.ts';
+import { realm } from '../../conventions/realm.ts';
 import type { NodeIdentity } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 import { SUCCESSOR } from '../program/machine.ts';

@@ -3,7 +3,7 @@
  * a call costs only what it can reach. An object that occurs in several of them has the same
  * *label* in each (`LINKS_FIELD`), and a call joins the copies that it gets into one object again.
  */
-import { getFields, isObject, type Fields } from '../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import { CALL_ID, ignoreReads, keepIds } from '../program/call-id-reads.ts';

@@ -1,7 +1,7 @@
 /** What a claim reads of a machine. A misspelt field, state or child is an error. */
 import { matchesState, pathToStateValue, type AnyStateNode, type StateValue } from 'xstate';
 import { getItem } from '../../base/checked.ts';
-import { getFields, type Fields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
@@ -11,7 +11,7 @@ import { mayAssign, unpackContext, widenRole } from './machine-context.ts';
 import type { Chart, MachineSource, MachineDefinition } from './machine-definition.ts';
 import { Sharing } from './machine-sharing.ts';
 import type { Reading, RoleDefinition } from './definition.ts';
-import type { NodeView } from '../../kernel/system-view.ts';
+import type { NodeView } from '../../kernel/events/system-view.ts';
 import { readFields } from './read-system.ts';
 
 interface NodeReading {

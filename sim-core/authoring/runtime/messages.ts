@@ -1,6 +1,6 @@
 /** Sending and receiving: conversion between the user's messages and the kernel's. */
-import { isObject, type Fields } from '../../base/fields.ts';
-import type { Input } from '../../kernel/stepper.ts';
+import { isObject, type Fields } from '../../base/text/fields.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
 import { watchCallId } from '../program/call-id-reads.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';

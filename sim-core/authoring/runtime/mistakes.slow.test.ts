@@ -1,6 +1,6 @@
 /** Mistakes in a protocol. Each gets a message with its line, and none throws out of the engine. */
 import { describe, expect, it } from 'vitest';
-import { getVerdict, loadBody, toSource } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, toSource } from '../../testing/authoring/user-protocol.ts';
 import { loadTrustedScenario } from '../source/load-trusted.ts';
 
 /** The mistake is on line 5. */

@@ -1,6 +1,6 @@
 /** Runs the files and the packages that a protocol imports (`source/link.ts`). */
-import { FAILED } from '../../base/machine-file.ts';
-import { quoted } from '../../base/quoted.ts';
+import { FAILED } from '../../conventions/machine-file.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { getLineBase } from '../../base/source-line.ts';
 import { blameMachine, UsageError, type LineOrigins } from '../program/errors.ts';
 import { withoutNotes } from '../program/substitutes.ts';

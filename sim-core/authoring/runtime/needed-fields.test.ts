@@ -1,7 +1,7 @@
 /** What a machine reads through a helper, a copy, its context or an ignored action's `params`. */
 import { describe, expect, test } from 'vitest';
-import { send, writeMachine } from '../../testing/user-machine.ts';
-import { getVerdict, loadSource } from '../../testing/user-protocol.ts';
+import { send, writeMachine } from '../../testing/authoring/user-machine.ts';
+import { getVerdict, loadSource } from '../../testing/authoring/user-protocol.ts';
 
 const PASSES = /without an error/;
 

@@ -1,7 +1,7 @@
 /** Missing fields of the objects inside an event or an input. */
 import { expect, test } from 'vitest';
-import { loadMachine, send, writeMachine } from '../../testing/user-machine.ts';
-import { getVerdict, loadSource } from '../../testing/user-protocol.ts';
+import { loadMachine, send, writeMachine } from '../../testing/authoring/user-machine.ts';
+import { getVerdict, loadSource } from '../../testing/authoring/user-protocol.ts';
 
 function load(value: string, body: string, options = '') {
   const config = `{ on: { go: { actions: x.log(({ event }) => String(${value})) } } }`;

@@ -1,11 +1,11 @@
 /** The operations of the history. If a claim names a model, each is checked against it. */
-import { getFields, type Fields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { dropSubclasses, listOwnFields } from '../../base/packed.ts';
+import { dropSubclasses, listOwnFields } from '../../conventions/packed.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import { hasKind, type ValueKind } from '../../checkers/models/model.ts';
-import { database } from '../../checkers/transactions/model.ts';
-import type { End } from '../../kernel/effects.ts';
+import { database } from '../../checkers/models/database.ts';
+import type { End } from '../../kernel/parts/effects.ts';
 import { formatData, pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';

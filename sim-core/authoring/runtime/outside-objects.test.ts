@@ -1,8 +1,8 @@
 /** Missing fields of the protocol's objects that a machine stores, copies or gives to a helper. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assign, createMachine } from 'xstate';
-import { send, writeMachine } from '../../testing/user-machine.ts';
-import { getVerdict, importBody, loadSource } from '../../testing/user-protocol.ts';
+import { send, writeMachine } from '../../testing/authoring/user-machine.ts';
+import { getVerdict, importBody, loadSource } from '../../testing/authoring/user-protocol.ts';
 
 const PASSES = /without an error/;
 

@@ -3,7 +3,7 @@
  * call. A context or a parcel has a *mark* for each that lacks a field which the machine reads
  * (`MARKS_FIELD`). A mark has no index and no key of a dictionary, so it rarely tells states apart.
  */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { isReference } from './faithful/entries.ts';
 import type { MachineSource } from './machine-definition.ts';
 import { isPlainObject, watchMissingFields } from './missing-fields.ts';

@@ -2,7 +2,7 @@
  * Runs the script of a protocol's npm packages. A package may fill a cache, so a change to its
  * variables is no mistake. Instead, each step runs twice, and must give the same reply.
  */
-import { quoted } from '../../base/quoted.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { withLine, type Problem } from '../../base/result.ts';
 import { createScope } from '../engines/scope.ts';
 import { classes } from '../program/classes.ts';

@@ -1,7 +1,7 @@
 /** Performs XState's built-in actions and guards, for one call of a machine's function. */
 import { and, matchesState, type AnyStateMachine, type StateValue } from 'xstate';
-import type { Range } from '../../base/integers.ts';
-import type { Input } from '../../kernel/stepper.ts';
+import type { Range } from '../../base/random/integers.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
 import { peekCallId } from '../program/call-id-reads.ts';
 import { UsageError } from '../program/errors.ts';
 import {

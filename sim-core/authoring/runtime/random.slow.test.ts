@@ -1,13 +1,13 @@
 /** The model checker tries every value of a small range of `me.random`. */
 import { expect, it } from 'vitest';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import {
   getVerdict,
   listEvents,
   loadBody,
   replayLink,
   toLink,
-} from '../../testing/user-protocol.ts';
+} from '../../testing/authoring/user-protocol.ts';
 
 const load = (step, condition = 'true', rest = '') =>
   loadBody(`const a = sim.role('a', { state: { n: 0 } });

@@ -1,9 +1,9 @@
 /** What a claim reads: node states, messages in flight and true time. Each read returns a copy. */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
-import { CLASS, formatKey } from '../../base/packed.ts';
-import type { NodeView } from '../../kernel/system-view.ts';
+import { CLASS, formatKey } from '../../conventions/packed.ts';
+import type { NodeView } from '../../kernel/events/system-view.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';

@@ -1,7 +1,7 @@
 /** Code that could tell a reference to an actor from XState's object, or from a text. */
 import { expect, test } from 'vitest';
-import { writeMachine } from '../../testing/user-machine.ts';
-import { loadSource } from '../../testing/user-protocol.ts';
+import { writeMachine } from '../../testing/authoring/user-machine.ts';
+import { loadSource } from '../../testing/authoring/user-protocol.ts';
 
 const HELPERS = `const idOf = (one) => one?.id ?? 'none';`;
 

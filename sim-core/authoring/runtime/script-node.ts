@@ -1,6 +1,6 @@
 /** The `me` of a script. Each of its waiting methods describes one `Wait`. */
-import type { Fields } from '../../base/fields.ts';
-import type { Range } from '../../base/integers.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import type { Range } from '../../base/random/integers.ts';
 import type { ScriptContext } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 import { SLEEP_TIMER, WAIT_TIMER } from '../program/program.ts';

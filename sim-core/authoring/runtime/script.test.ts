@@ -1,6 +1,6 @@
 /** Scripts: waits, the mailbox, calls and rounds. Every message takes 1 ms and keeps its order. */
 import { describe, expect, it } from 'vitest';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 /** Runs a script on the node `a`, and returns the notes. `b` has the nodes B1 to B3. */
 function runScript(script: string, others = ''): string[] {

@@ -8,11 +8,11 @@
  *
  * The cost of a step grows with the journal. `repeat` starts a new journal in each round.
  */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
-import { formatKey } from '../../base/packed.ts';
-import type { CommandInput } from '../../kernel/command-spec.ts';
+import { formatKey } from '../../conventions/packed.ts';
+import type { CommandInput } from '../../kernel/parts/command-spec.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { findLine, UsageError } from '../program/errors.ts';

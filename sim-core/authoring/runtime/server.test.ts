@@ -1,7 +1,12 @@
 /** Served requests. Every message takes 1 ms and keeps its order. */
 import { describe, expect, it } from 'vitest';
-import { describeSteps } from '../../run/describe-steps.ts';
-import { getRunTrace, getVerdict, listEvents, loadBody } from '../../testing/user-protocol.ts';
+import { describeSteps } from '../../run/steps/describe-steps.ts';
+import {
+  getRunTrace,
+  getVerdict,
+  listEvents,
+  loadBody,
+} from '../../testing/authoring/user-protocol.ts';
 
 /** U1 and U2 each call `api` once, and note its reply. `db` echoes a `get`. */
 function load(handler: string, others = '') {

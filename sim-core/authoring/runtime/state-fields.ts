@@ -2,9 +2,15 @@
  * A node's whole state as the fields of a part's context. The state may be an instance, and the
  * engine reads its fields by key, so a name that every object inherits is escaped as well.
  */
-import { getFields, type Fields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { CLASS, escapeKey, formatClass, formatKey, isPrivateKey } from '../../base/packed.ts';
+import {
+  CLASS,
+  escapeKey,
+  formatClass,
+  formatKey,
+  isPrivateKey,
+} from '../../conventions/packed.ts';
 import { CALL_ID, peekCallId } from '../program/call-id-reads.ts';
 import { isArrowField } from '../program/classes.ts';
 import { pack } from '../program/data.ts';

@@ -2,12 +2,12 @@
  * One step of a node. A message goes to the first of these that takes it: the waiting script, a
  * served request that waits, the handler for its type, and the mailbox.
  */
-import type { Fields } from '../../base/fields.ts';
-import { formatList } from '../../base/format.ts';
-import { isReordered } from '../../base/plain-order.ts';
-import type { CommandInput } from '../../kernel/command-spec.ts';
-import type { Answers, Effect } from '../../kernel/effects.ts';
-import type { Input } from '../../kernel/stepper.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import { formatList } from '../../base/text/format.ts';
+import { isReordered } from '../../conventions/plain-order.ts';
+import type { CommandInput } from '../../kernel/parts/command-spec.ts';
+import type { Answers, Effect } from '../../kernel/parts/effects.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
 import { classes } from '../program/classes.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { isReplyToCall } from '../program/payload.ts';

@@ -1,5 +1,5 @@
 /** What the texts in a protocol's code say about the types that a computed wait can mean. */
-import { nearest } from '../../base/nearest.ts';
+import { nearest } from '../../base/text/nearest.ts';
 import { findClosing, readList, readTexts, toText, type Tokens } from '../program/tokens.ts';
 
 /** The position of the type among the arguments of a method that sends. */

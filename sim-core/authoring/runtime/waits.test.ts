@@ -1,6 +1,6 @@
 /** A message that nothing in its role can take, in a file and in an imported protocol. */
 import { expect, it } from 'vitest';
-import { getVerdict, importBody, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, importBody, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const ROLES =
   `const bank = sim.role('bank', { mayWaitForever: true }), ` + `client = sim.role('client');`;

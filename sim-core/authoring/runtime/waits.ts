@@ -6,7 +6,7 @@
  * wait in the protocol may be the role's, except those that only other roles reach. Whatever
  * the text does not show counts as possible.
  */
-import { isInputType } from '../../kernel/stepper.ts';
+import { isInputType } from '../../kernel/parts/stepper.ts';
 import { maySend, omitParameters } from '../program/loops.ts';
 import { MAX_MENTIONS } from '../program/declaration.ts';
 import { readList, readTexts, tokenize, toText, type Tokens } from '../program/tokens.ts';

@@ -1,8 +1,8 @@
 /** Evaluates a claim's condition, and records what it read. */
 import { assert } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
-import { CLASS, isOwnKey } from '../../base/packed.ts';
-import { isReordered } from '../../base/plain-order.ts';
+import { CLASS, isOwnKey } from '../../conventions/packed.ts';
+import { isReordered } from '../../conventions/plain-order.ts';
 import { readMachine } from '../program/machine.ts';
 import type { NodeView, SystemView } from '../../trace/event.ts';
 import type { ClaimDeclaration, RoleDeclaration } from '../program/declaration.ts';

@@ -9,7 +9,7 @@ import {
   type Scenario,
 } from '../../lesson/scenario.ts';
 import { buildCluster, getFixedParameters, getParameters } from '../../run/run.ts';
-import { findSteps } from '../../run/steps.ts';
+import { findSteps } from '../../spec/steps.ts';
 import { mayMatch } from '../../spec/protocol-code.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Declaration } from '../program/declaration.ts';

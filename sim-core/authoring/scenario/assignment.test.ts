@@ -1,6 +1,6 @@
 /** `sim.assignment`, and the `explain` option of a claim. */
 import { expect, test } from 'vitest';
-import { toSeedSpec } from '../../run/example.ts';
+import { toSeedSpec } from '../../run/steps/example.ts';
 import { run } from '../../run/run.ts';
 import { loadTrustedScenario } from '../source/load-trusted.ts';
 

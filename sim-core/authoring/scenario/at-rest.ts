@@ -1,6 +1,6 @@
 /** Runs that come to rest without a fault. Only the protocol can explain what waits in them. */
-import type { RunEnd } from '../../checkers/claim.ts';
-import type { Predicate } from '../../checkers/predicate.ts';
+import type { RunEnd } from '../../checkers/claims/claim.ts';
+import type { Predicate } from '../../checkers/claims/predicate.ts';
 import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import { INTERRUPTIONS } from '../../trace/faults/descriptors.ts';
 import { isTraitor } from '../program/program.ts';

@@ -1,9 +1,9 @@
 /** An assignment's steps and figures leave out the records of its grader. */
 import { expect, it } from 'vitest';
-import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
-import { withSteps } from '../../run/steps.ts';
+import { describeSteps, openGuidedTrace } from '../../run/steps/describe-steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import { run } from '../../run/run.ts';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 function tell(assignment: string, options: string) {
   const { scenario, spec } = loadBody(`

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Swarm } from '../../explore/swarm/swarm.ts';
 import { NO_FAULTS } from '../../lesson/budgets.ts';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 /** Two messages and one duplicate make at most three deliveries. */
 const DUPLICATE = `

@@ -3,14 +3,14 @@
  * claim about its end (`run/open-end/`). A script is stuck if the run has no fault, and the script
  * has been blocked without a timeout for much longer than in any of its earlier waits.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
-import { holds, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
+import { holds, violated, type Claim, type Monitor } from '../../checkers/claims/claim.ts';
 import { NOT_STUCK } from '../../lesson/scenario.ts';
 import type { NodeView, TraceEvent } from '../../trace/event.ts';
-import { getScript, listRequests } from '../../trace/user-script.ts';
+import { getScript, listRequests } from '../../trace/words/user-script.ts';
 import type { RoleDeclaration } from '../program/declaration.ts';
 import { RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER, type Build } from '../program/program.ts';
 import { RestWatcher } from './at-rest.ts';

@@ -1,6 +1,6 @@
 /** An exception in a claim never counts as the bug of a variant. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/authoring/user-protocol.ts';
 
 /** 1 violates the claim, and 2 makes it throw. */
 const load = (script, claim = ALWAYS, breaks = `'fine'`) =>

@@ -2,11 +2,17 @@
  * The monitor of a user's claim. It evaluates the condition again only if what it read changes. It
  * goes on after a violation, which must not hide a later error in the condition.
  */
-import { formatKey, isOwnKey } from '../../base/packed.ts';
+import { formatKey, isOwnKey } from '../../conventions/packed.ts';
 import { getDetails } from '../../base/result.ts';
 import { formatTime } from '../../base/time.ts';
-import { holds, unknown } from '../../checkers/claim.ts';
-import type { HistoryChange, Judgement, Monitor, RunEnd, Subjects } from '../../checkers/claim.ts';
+import { holds, unknown } from '../../checkers/claims/claim.ts';
+import type {
+  HistoryChange,
+  Judgement,
+  Monitor,
+  RunEnd,
+  Subjects,
+} from '../../checkers/claims/claim.ts';
 import type { ClaimRead } from '../../trace/columns.ts';
 import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import type { HistoryData } from '../program/program.ts';

@@ -1,6 +1,6 @@
-/** A user's claim as the model checker evaluates it (`checkers/predicate.ts`). */
+/** A user's claim as the model checker evaluates it (`checkers/claims/predicate.ts`). */
 import type { Json } from '../../base/json.ts';
-import type { Predicate, PredicateResult, StateTest } from '../../checkers/predicate.ts';
+import type { Predicate, PredicateResult, StateTest } from '../../checkers/claims/predicate.ts';
 import type { SystemView } from '../../trace/event.ts';
 import type { Evaluation, HistoryData } from '../program/program.ts';
 import { askClaim, HISTORY, isRelevantChange, isReported, type UserClaim } from './ask-claim.ts';

@@ -1,6 +1,6 @@
 /** Each kind of claim gives the same verdict in seeded runs and in the search. */
 import { describe, expect, it } from 'vitest';
-import { getVerdict, listEvents, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, listEvents, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 function expectOutcome(body: string, expected: 'holds' | 'violated', claim = 'claim'): void {
   const protocol = loadBody(body);

@@ -1,15 +1,15 @@
 /** The claims of a build: the user's own, and those that Lightcone adds. */
 import { compareNames } from '../../base/names.ts';
 import { getDetails } from '../../base/result.ts';
-import { holds, violated } from '../../checkers/claim.ts';
-import type { Claim, ClaimKind, Judgement, Monitor } from '../../checkers/claim.ts';
-import { linearizable } from '../../checkers/linearizable.ts';
-import { NEEDS_TIME, type ClaimMemory } from '../../checkers/memory.ts';
+import { holds, violated } from '../../checkers/claims/claim.ts';
+import type { Claim, ClaimKind, Judgement, Monitor } from '../../checkers/claims/claim.ts';
+import { linearizable } from '../../checkers/linearizability/linearizable.ts';
+import { NEEDS_TIME, type ClaimMemory } from '../../checkers/claims/memory.ts';
 import { MODELS } from '../../checkers/models/all.ts';
-import { readFact } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/claims/stated.ts';
 import { OWN_CLAIM_SOURCE } from '../../lesson/protocol-names.ts';
 import { LINEARIZABLE } from '../program/declaration.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
 import type { LinearizableDeclaration } from '../program/declaration.ts';
 import type { Build } from '../program/program.ts';
 import type { UserClaim } from './ask-claim.ts';

@@ -1,13 +1,13 @@
 /** The cluster of a build, for seeded runs. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { MAX_RUN_TIME, ms } from '../../base/time.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/part.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/parts/part.ts';
 import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
 import { Growth } from '../../run/growth/growth.ts';
 import { OpenRun } from '../../run/open-end/open-run.ts';
-import { getScript } from '../../trace/user-script.ts';
+import { getScript } from '../../trace/words/user-script.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { isOutage } from '../program/fault-rounds.ts';
 import { RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';

@@ -1,6 +1,6 @@
 /** The claims about a history give the same verdicts in seeded runs and in the search. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 function expectViolated(body: string, claims: readonly string[], broken: readonly string[]): void {
   const protocol = loadBody(body);

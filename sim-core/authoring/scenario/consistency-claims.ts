@@ -1,13 +1,13 @@
 /** The claims of `sim.sequentiallyConsistent`, `sim.causallyConsistent` and `sim.serializable`. */
 import { judgeCausal } from '../../checkers/causal/judge.ts';
-import type { Claim, Judgement } from '../../checkers/claim.ts';
-import { historyClaim } from '../../checkers/history-claim.ts';
-import { hasReply, type HistoryOperation } from '../../checkers/history.ts';
+import type { Claim, Judgement } from '../../checkers/claims/claim.ts';
+import { historyClaim } from '../../checkers/histories/history-claim.ts';
+import { hasReply, type HistoryOperation } from '../../checkers/histories/history.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
-import { judgeSequential } from '../../checkers/sequentially-consistent.ts';
+import { judgeSequential } from '../../checkers/sequential/sequentially-consistent.ts';
 import { judgeSerializable } from '../../checkers/transactions/serializable.ts';
 import { findHistoryModel } from '../../checkers/protocol-models.ts';
-import { markVacuity } from '../../checkers/vacuity.ts';
+import { markVacuity } from '../../checkers/linearizability/vacuity.ts';
 import type { ConsistencyDeclaration, Declaration } from '../program/declaration.ts';
 
 interface Property {

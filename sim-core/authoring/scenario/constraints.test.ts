@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { LivenessSearch } from '../../explore/liveness/search.ts';
 import { runJob } from '../../jobs/execute.ts';
 import { describeFinding } from '../../reports/liveness.ts';
-import { loadBody, unwrap } from '../../testing/user-protocol.ts';
+import { loadBody, unwrap } from '../../testing/authoring/user-protocol.ts';
 
 function loadCounters(constraint: string, rest = '') {
   return loadBody(`

@@ -1,6 +1,6 @@
 /** The state constraints of a build, as the searches evaluate them. */
 import { compareNames } from '../../base/names.ts';
-import type { PredicateResult } from '../../checkers/predicate.ts';
+import type { PredicateResult } from '../../checkers/claims/predicate.ts';
 import type { Constraint } from '../../lesson/derived-model.ts';
 import { inLine } from '../program/errors.ts';
 import type { Build, Evaluation } from '../program/program.ts';

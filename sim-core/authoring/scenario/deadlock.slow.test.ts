@@ -1,6 +1,6 @@
 /** Scripts that wait forever, in runs that come to rest and beside a heartbeat. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/authoring/user-protocol.ts';
 
 function expectPass(body) {
   expect(loadBody(body).check(5, 0)).toMatchObject([{ ok: true, violated: 0 }]);

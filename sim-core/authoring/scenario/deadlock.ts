@@ -6,13 +6,13 @@
  * a reply. An idle script whose loop a message may end is *doubtful*, and so is a machine that
  * waits for the end of a stream. They leave the claim unknown.
  */
-import { getFields, isObject } from '../../base/fields.ts';
-import { count, formatList } from '../../base/format.ts';
-import { unknown, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
-import type { BlockedWaits } from '../../checkers/predicate.ts';
+import { getFields, isObject } from '../../base/text/fields.ts';
+import { count, formatList } from '../../base/text/format.ts';
+import { unknown, violated, type Claim, type Monitor } from '../../checkers/claims/claim.ts';
+import type { BlockedWaits } from '../../checkers/claims/predicate.ts';
 import type { NodeView } from '../../trace/event.ts';
-import { describeProgress, describeScript, getScript } from '../../trace/user-script.ts';
-import { listRequests, listWaits } from '../../trace/user-script.ts';
+import { describeProgress, describeScript, getScript } from '../../trace/words/user-script.ts';
+import { listRequests, listWaits } from '../../trace/words/user-script.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
 import { PROBE, RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER } from '../program/program.ts';

@@ -2,7 +2,7 @@
  * Declared clocks in a step-driven run. A skew or drift is one of the first steps, at time 0. If
  * shrinking moved that step, a constant offset would become a jump that no seeded run can have.
  */
-import type { Step } from '../../kernel/interventions.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
 import type { ClockDeclaration, Declaration } from '../program/declaration.ts';
 
 /** True if each node starts with a clock in its declared range, and does not get it later. */

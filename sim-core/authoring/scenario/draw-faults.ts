@@ -1,10 +1,10 @@
 /** Draws the declared faults and clock errors of one run. */
-import type { Choices } from '../../base/choices.ts';
-import type { DownLimit } from '../../base/down-limits.ts';
-import { isDrawHit, uniformBelow, type Range } from '../../base/integers.ts';
+import type { Choices } from '../../base/random/choices.ts';
+import type { DownLimit } from '../../conventions/down-limits.ts';
+import { isDrawHit, uniformBelow, type Range } from '../../base/random/integers.ts';
 import { compareNames } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
-import { at, when, type ScriptedFault } from '../../kernel/script.ts';
+import { at, when, type ScriptedFault } from '../../kernel/schedule/script.ts';
 import {
   clockDrift,
   crash,
@@ -181,7 +181,7 @@ function schedulePartitions(episodes: readonly Episode[]): ScriptedFault[] {
   return [...episodes.map(({ start, fault }) => at(start, fault)), ...heals];
 }
 
-/** The kernel draws the crash itself (`kernel/decisions.ts`). */
+/** The kernel draws the crash itself (`kernel/world/decisions.ts`). */
 function drawMidStepRestarts(
   { at: window, nodes, lasts }: FaultDeclaration,
   draw: Draw,

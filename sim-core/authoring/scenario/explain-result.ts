@@ -2,17 +2,17 @@
  * The verdict of a user's claim. Its sentence quotes the fields that the condition read, and its
  * witness is the steps that last changed them.
  */
-import { EXACT_FIELD } from '../../base/exact.ts';
-import { getFields, getOwn, type Fields } from '../../base/fields.ts';
-import { count, formatList } from '../../base/format.ts';
+import { EXACT_FIELD } from '../../conventions/exact.ts';
+import { getFields, getOwn, type Fields } from '../../base/text/fields.ts';
+import { count, formatList } from '../../base/text/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
-import { formatKey } from '../../base/packed.ts';
-import { hasPlainOrder, toPlainOrder } from '../../base/plain-order.ts';
+import { formatKey } from '../../conventions/packed.ts';
+import { hasPlainOrder, toPlainOrder } from '../../conventions/plain-order.ts';
 import { getDetails, type Problem } from '../../base/result.ts';
-import { unknown, violated, type Judgement } from '../../checkers/claim.ts';
-import { toWitness } from '../../checkers/stated.ts';
+import { unknown, violated, type Judgement } from '../../checkers/claims/claim.ts';
+import { toWitness } from '../../checkers/claims/stated.ts';
 import type { NodeView } from '../../trace/event.ts';
-import { describeScript, getScript } from '../../trace/user-script.ts';
+import { describeScript, getScript } from '../../trace/words/user-script.ts';
 import { formatData } from '../program/data.ts';
 import { readMachine } from '../program/machine.ts';
 import { isTraitor, RUNTIME_FIELD, UNORDERED } from '../program/program.ts';

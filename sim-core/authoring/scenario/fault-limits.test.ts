@@ -1,7 +1,7 @@
 /** Limits on crashed nodes, recurring faults and clock jumps. */
 import { describe, expect, it } from 'vitest';
-import { startShrinking } from '../../explore/shrink.ts';
-import { getVerdict, listEvents, loadBody, unwrap } from '../../testing/user-protocol.ts';
+import { startShrinking } from '../../explore/shrink/shrink.ts';
+import { getVerdict, listEvents, loadBody, unwrap } from '../../testing/authoring/user-protocol.ts';
 
 function listFaults(body: string, seed = 1): string[] {
   const kinds = ['crash', 'restart', 'pause', 'resume', 'partition', 'heal', 'clock'] as const;

@@ -1,6 +1,6 @@
 /** Each declared fault takes effect, in seeded runs and in the search. */
 import { describe, expect, it } from 'vitest';
-import { getVerdict, listEvents, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, listEvents, loadBody } from '../../testing/authoring/user-protocol.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 function listFaults(body: string, seed = 1): string[] {

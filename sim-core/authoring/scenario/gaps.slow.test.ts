@@ -1,6 +1,6 @@
 /** The search never says "holds" about something that it has left out. */
 import { describe, expect, it } from 'vitest';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 function notChecked(why: RegExp) {
   return { outcome: 'not judged', why: expect.stringMatching(why) };

@@ -6,10 +6,10 @@
  * arrived yet. It does not cover them for a claim about the end of a run or about messages in
  * flight, on a `fifo` link, or if long timers wait for all messages.
  */
-import { formatTimer } from '../../base/timer-names.ts';
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import { formatList, formatNumber, formatTimes } from '../../base/format.ts';
-import { MAX_DRAWN_COMBINATIONS, MAX_DRAWN_VALUES } from '../../kernel/effects.ts';
+import { formatTimer } from '../../conventions/timer-names.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import { formatList, formatNumber, formatTimes } from '../../base/text/format.ts';
+import { MAX_DRAWN_COMBINATIONS, MAX_DRAWN_VALUES } from '../../kernel/parts/effects.ts';
 import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import { describeConstraints } from '../../lesson/derived-model.ts';
 import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';

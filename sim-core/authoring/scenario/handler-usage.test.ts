@@ -1,6 +1,6 @@
 /** `check` names the handlers that never ran, and fails nothing because of them. */
 import { expect, it } from 'vitest';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const toShop = (answer, more = '') => `
   const [shop, bank] = [sim.role('shop'), sim.role('bank')];

@@ -1,7 +1,7 @@
 /** The handlers that never run. A claim says nothing about their code. */
-import { standardStepper } from '../../kernel/stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { runCluster } from '../../run/run.ts';
-import { listWaits } from '../../trace/user-script.ts';
+import { listWaits } from '../../trace/words/user-script.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
 import { RESTART, RUNTIME_FIELD } from '../program/program.ts';

@@ -1,5 +1,5 @@
 /** Tells whether a claim about the end may be waiting for a longer history. */
-import { ERRATIC, type FieldCourse, type Observations } from '../../base/courses.ts';
+import { ERRATIC, type FieldCourse, type Observations } from '../../conventions/courses.ts';
 import type { Build, SettlingTest } from '../program/program.ts';
 
 /** By the second half of a run, it has at least one entry. */

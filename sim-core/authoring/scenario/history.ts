@@ -1,7 +1,7 @@
 /** Collects the operations and marks of a run for claims that read the history. */
-import { getOwn, getFields } from '../../base/fields.ts';
+import { getOwn, getFields } from '../../base/text/fields.ts';
 import { canonical } from '../../base/json.ts';
-import { readFact } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/claims/stated.ts';
 import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import { UNORDERED } from '../program/program.ts';
 import type { HistoryData, MarkData, OperationData, VectorClock } from '../program/program.ts';

@@ -1,6 +1,6 @@
 /** A server that has nothing to do, and a script that waits for an answer. */
 import { expect, it } from 'vitest';
-import { getVerdict, importBody, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, importBody, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const ROLES = `const a = sim.role('a', { state: { n: 0, stop: false } }), b = sim.role('b');`;
 const judge = (body, load = loadBody, roles = ROLES) => {

@@ -1,9 +1,9 @@
 /** Claims of a protocol in which no code runs. */
 import { expect, it } from 'vitest';
-import { isExercised } from '../../checkers/claim.ts';
+import { isExercised } from '../../checkers/claims/claim.ts';
 import { run } from '../../run/run.ts';
-import { loadMachine } from '../../testing/user-machine.ts';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadMachine } from '../../testing/authoring/user-machine.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const IDLE = `const bank = sim.role('bank', { state: { n: 0 } }), client = sim.role('client');
   bank.on('deposit', (me) => void (me.state.n += 5));

@@ -2,9 +2,9 @@
  * Idle protocols: no code runs until a user gives a command or a node restarts. A claim about such
  * a run holds only because nothing happens, so it is not exercised.
  */
-import { getOwn } from '../../base/fields.ts';
-import { holds, type Claim, type Monitor } from '../../checkers/claim.ts';
-import { getScript } from '../../trace/user-script.ts';
+import { getOwn } from '../../base/text/fields.ts';
+import { holds, type Claim, type Monitor } from '../../checkers/claims/claim.ts';
+import { getScript } from '../../trace/words/user-script.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import type { StateDeclaration } from '../program/machine.ts';
 import { RUNTIME_FIELD, START, type Build } from '../program/program.ts';

@@ -1,13 +1,13 @@
 /** The lesson data of a protocol: its variants, parameters and claims, and their display names. */
-import { formatKey } from '../../base/packed.ts';
-import type { ClaimInfo } from '../../checkers/claim.ts';
+import { formatKey } from '../../conventions/packed.ts';
+import type { ClaimInfo } from '../../checkers/claims/claim.ts';
 import type { Family } from '../../lesson/family.ts';
 import type { Expectation, HeldValue, Lesson, Parameter, Variant } from '../../lesson/lesson.ts';
 import { isReserved } from '../../spec/link-fields.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import type { DisplayNames, Guide } from '../../trace/guide.ts';
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
 import type { Declaration, RoleDeclaration, VariantDeclaration } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { ESCAPED_FIELDS } from '../program/payload.ts';

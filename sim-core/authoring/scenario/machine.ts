@@ -4,12 +4,12 @@
  * data in its context, and one step of the kernel runs them all until none has an event.
  */
 import type { AnyActorScope, AnyStateMachine, ExecutableActionObject } from 'xstate';
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { withLine } from '../../base/result.ts';
-import type { Effect } from '../../kernel/effects.ts';
-import type { PartInput } from '../../kernel/part.ts';
-import type { Input, MachineState } from '../../kernel/stepper.ts';
+import type { Effect } from '../../kernel/parts/effects.ts';
+import type { PartInput } from '../../kernel/parts/part.ts';
+import type { Input, MachineState } from '../../kernel/parts/stepper.ts';
 import { SAVED_FIELD, type MachineDeclaration } from '../program/machine.ts';
 import { failStep, START, type StepReply } from '../program/program.ts';
 import { ActorSystem, type Statecharts } from './machine/actor-system.ts';

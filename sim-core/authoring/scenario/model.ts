@@ -1,8 +1,8 @@
 /** The model of a build, for model checking. The declared faults become budgets. */
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import { getOwn } from '../../base/fields.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import { getOwn } from '../../base/text/fields.ts';
 import { sum } from '../../base/lists.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { CrashLimit, DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';

@@ -1,5 +1,5 @@
 /** A protocol's network settings as the kernel's rules. */
-import type { Range } from '../../base/integers.ts';
+import type { Range } from '../../base/random/integers.ts';
 import { ms } from '../../base/time.ts';
 import type { LinkFilter, Network, Rule } from '../../network/rules.ts';
 import type { Declaration, LinkDeclaration } from '../program/declaration.ts';

@@ -1,8 +1,8 @@
 /** An operation that never returns fails `check`, unless a fault or a busy run explains it. */
 import { expect, it } from 'vitest';
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import { isPerturbed, withSteps } from '../../run/steps.ts';
-import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import { isPerturbed, withSteps } from '../../spec/steps.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/authoring/user-protocol.ts';
 
 const toBody = (drops, rest = '', claim = `linearizable('register')`) => `
   const c = sim.role('c'), s = sim.role('s'); sim.${claim};

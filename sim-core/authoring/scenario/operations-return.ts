@@ -3,11 +3,11 @@
  * would pass unnoticed. A fault or the end of a busy run can explain an open operation, so the
  * claim is an observation. If neither does, its verdict has the code `stuck`, which is a failure.
  */
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import { getFields } from '../../base/fields.ts';
-import { count } from '../../base/format.ts';
-import { holds, unknown, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
-import { NEEDS_TIME } from '../../checkers/memory.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import { getFields } from '../../base/text/fields.ts';
+import { count } from '../../base/text/format.ts';
+import { holds, unknown, violated, type Claim, type Monitor } from '../../checkers/claims/claim.ts';
+import { NEEDS_TIME } from '../../checkers/claims/memory.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { isLeftOpen, type NodeView, type TraceEvent } from '../../trace/event.ts';
 import { RUNTIME_FIELD, type Build } from '../program/program.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listEvents, loadBody } from '../../testing/user-protocol.ts';
+import { listEvents, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 test('a handler of “link.down” gets messages, but no report of the kernel', () => {
   const protocol = loadBody(`const [a, b, c] = ['a', 'b', 'c'].map((name) => sim.role(name));

@@ -3,10 +3,15 @@
  * transition per handler, and each transition asks the program for the step.
  */
 import { createMachine, type AnyStateMachine } from 'xstate';
-import type { Fields } from '../../base/fields.ts';
-import { handle, type HandlerResult } from '../../kernel/machine.ts';
-import { definePart, type CrashPoints, type Part, type PartInput } from '../../kernel/part.ts';
-import type { Input } from '../../kernel/stepper.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import { handle, type HandlerResult } from '../../kernel/parts/machine.ts';
+import {
+  definePart,
+  type CrashPoints,
+  type Part,
+  type PartInput,
+} from '../../kernel/parts/part.ts';
+import type { Input } from '../../kernel/parts/stepper.ts';
 import { MAP, SET } from '../program/data.ts';
 import type { RoleDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';

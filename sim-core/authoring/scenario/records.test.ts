@@ -1,6 +1,6 @@
 /** `me.record`: marks that outlive a crash, and change neither the run nor the search. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const load = (claim: string, action = "me.record('hears', 1)") =>
   loadBody(`

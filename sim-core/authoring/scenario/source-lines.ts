@@ -1,5 +1,5 @@
 /** Finds the source line of each event of a run, by repeating the run with line tracing. */
-import type { Effect } from '../../kernel/effects.ts';
+import type { Effect } from '../../kernel/parts/effects.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import type { RunSpec } from '../../spec/spec.ts';

@@ -2,10 +2,10 @@
  * Stalls: a heartbeat keeps a run from coming to rest, so no operation in it is certain to stay
  * open. A run without a fault has stalled if an operation is open for its whole second half.
  */
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
-import { holds, type Claim, type Monitor } from '../../checkers/claim.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
+import { holds, type Claim, type Monitor } from '../../checkers/claims/claim.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { runCluster } from '../../run/run.ts';
 import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import type { Build } from '../program/program.ts';

@@ -4,8 +4,8 @@
  * the role has listed. One run may skip a wait, so there a type that the code mentions is no stray.
  */
 import type { Json } from '../../base/json.ts';
-import { unknown, type Claim, type Monitor } from '../../checkers/claim.ts';
-import { listMailbox, listWaits } from '../../trace/user-script.ts';
+import { unknown, type Claim, type Monitor } from '../../checkers/claims/claim.ts';
+import { listMailbox, listWaits } from '../../trace/words/user-script.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { isReplyToCall } from '../program/payload.ts';
 import { RUNTIME_FIELD, type Build } from '../program/program.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { shrink } from '../../explore/shrink.ts';
+import { shrink } from '../../explore/shrink/shrink.ts';
 import { run } from '../../run/run.ts';
-import { withSteps } from '../../run/steps.ts';
-import { getVerdict, loadBody, loadSource, unwrap } from '../../testing/user-protocol.ts';
+import { withSteps } from '../../spec/steps.ts';
+import { getVerdict, loadBody, loadSource, unwrap } from '../../testing/authoring/user-protocol.ts';
 
 /** The claim says that `late` never fires before `early`. */
 function load(start: string, more = '') {

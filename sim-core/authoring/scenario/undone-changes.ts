@@ -1,6 +1,6 @@
 /** The search for a step that depends on data in a package, which Lightcone restores. */
 import type { Problem } from '../../base/result.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { runCluster } from '../../run/run.ts';
 import type { Build } from '../program/program.ts';
 import { createCluster } from './cluster.ts';

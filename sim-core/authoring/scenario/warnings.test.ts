@@ -1,6 +1,6 @@
 /** Warnings about what seeded runs never exercise. */
 import { expect, it } from 'vitest';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const BODY = `
   const [client, server] = [sim.role('client'), sim.role('server')];

@@ -4,9 +4,9 @@
  * declarations alone do not show it.
  */
 import { formatTime } from '../../base/time.ts';
-import { getFields } from '../../base/fields.ts';
-import { count } from '../../base/format.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { getFields } from '../../base/text/fields.ts';
+import { count } from '../../base/text/format.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { MAX_USAGE_SEEDS } from '../../lesson/coverage.ts';
 import type { ProtocolWarning } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';

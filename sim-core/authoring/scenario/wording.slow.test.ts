@@ -1,11 +1,11 @@
 /** The text of a protocol's runs: steps, transcripts, verdicts and the story of a witness. */
 import { expect, test } from 'vitest';
 import { assert } from '../../base/assert.ts';
-import { describeSteps } from '../../run/describe-steps.ts';
+import { describeSteps } from '../../run/steps/describe-steps.ts';
 import { run } from '../../run/run.ts';
-import { describeWitnessSteps } from '../../run/witness-steps.ts';
+import { describeWitnessSteps } from '../../run/steps/witness-steps.ts';
 import { openTrace } from '../../trace/trace.ts';
-import { transcript } from '../../trace/transcript.ts';
+import { transcript } from '../../trace/words/transcript.ts';
 import { loadTrustedScenario } from '../source/load-trusted.ts';
 
 const SOURCE = `import { protocol } from 'lightcone';

@@ -4,7 +4,7 @@
  * number, so a stack trace needs no source map.
  */
 import type { AnyNode, Function as FunctionNode, TryStatement } from 'acorn';
-import { usesMachine } from '../../base/machine-file.ts';
+import { usesMachine } from '../../conventions/machine-file.ts';
 import { UsageError } from '../program/errors.ts';
 import { PARAMETERS } from '../runtime/compiled-module.ts';
 import { CAUGHT, GUARDS } from '../program/compiled-names.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadSource } from '../../testing/user-protocol.ts';
+import { loadSource } from '../../testing/authoring/user-protocol.ts';
 import { findDifference } from './differences.ts';
 import { compileSource } from './link.ts';
 

@@ -3,7 +3,7 @@
  * protocol can run, such as the function of a `fromPromise`. That code is refused only if it runs.
  */
 import type { AnyNode } from 'acorn';
-import { ACTOR_CREATOR } from '../../base/machine-file.ts';
+import { ACTOR_CREATOR } from '../../conventions/machine-file.ts';
 import { BROWSER_GLOBALS } from '../runtime/browser-globals.ts';
 import { GUARDS } from '../program/compiled-names.ts';
 import { getProperty, listChildren, listNames, type Insertion } from './tree.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseDrawing } from '../../testing/drawing.ts';
-import type { HistoryOperation } from '../history.ts';
+import { parseDrawing } from '../../testing/histories/drawing.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import { register } from '../models/register.ts';
 import { checkCausal } from './check.ts';
 import { judgeCausal } from './judge.ts';

@@ -15,8 +15,8 @@
  * Program order is as in `sequential.ts`. A write with an unknown outcome precedes only the reads
  * that observe it, so it never has to take effect.
  */
-import type { HistoryOperation } from '../history.ts';
-import type { LinearizabilityOptions } from '../linearizability.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import type { LinearizabilityOptions } from '../linearizability/linearizability.ts';
 import type { AnyModel } from '../models/all.ts';
 import { computeDefaultBudget, filterInformative } from '../search/problem.ts';
 import type { CausalAnomaly } from './order.ts';

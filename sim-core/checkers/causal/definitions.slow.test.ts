@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byDepth } from '../../testing/depth.ts';
-import { createOperation, parseDrawing } from '../../testing/drawing.ts';
-import type { HistoryOperation } from '../history.ts';
+import { createOperation, parseDrawing } from '../../testing/histories/drawing.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import { register } from '../models/register.ts';
 import { decideCausalDefinitions, type CausalDefinitions } from './definitions.ts';
 import { describeDifference, listInvolved } from './explain.ts';

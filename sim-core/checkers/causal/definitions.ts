@@ -12,11 +12,11 @@
  * if it holds for some choice of the write that each read observed. A client's order must then give
  * each read that very write, and not merely an equal value.
  */
-import type { HistoryOperation } from '../history.ts';
-import type { LinearizabilityOptions } from '../linearizability.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import type { LinearizabilityOptions } from '../linearizability/linearizability.ts';
 import type { AnyModel } from '../models/all.ts';
 import { computeDefaultBudget } from '../search/problem.ts';
-import { sortGraph } from '../sort-graph.ts';
+import { sortGraph } from '../histories/sort-graph.ts';
 import { checkCausal } from './check.ts';
 import type { CausalAnomaly, CausalOrder, Sources } from './order.ts';
 import { listChoices, searchSources, toReadsFrom, toSources } from './sources.ts';

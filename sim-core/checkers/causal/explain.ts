@@ -5,8 +5,8 @@ import {
   describePast,
   formatClient,
   MAX_HIGHLIGHTED,
-} from '../explain.ts';
-import type { HistoryOperation } from '../history.ts';
+} from '../linearizability/explain.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { CausalDefinitions, CausalRefutation } from './definitions.ts';
 import type { Precedence } from './write-order.ts';

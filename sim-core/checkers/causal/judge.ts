@@ -1,14 +1,19 @@
 /** Turns the results of the causal consistency checkers into a sentence and a witness. */
-import { count } from '../../base/format.ts';
-import { holds, unknown, violated, type Judgement } from '../claim.ts';
-import { buildEvidence, buildWitness, describeState, MAX_HIGHLIGHTED } from '../explain.ts';
-import type { InitialStateLookup } from '../explain.ts';
-import type { HistoryOperation } from '../history.ts';
+import { count } from '../../base/text/format.ts';
+import { holds, unknown, violated, type Judgement } from '../claims/claim.ts';
+import {
+  buildEvidence,
+  buildWitness,
+  describeState,
+  MAX_HIGHLIGHTED,
+} from '../linearizability/explain.ts';
+import type { InitialStateLookup } from '../linearizability/explain.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import {
   checkLinearizability,
   getInitialState,
   type LinearizabilityOptions,
-} from '../linearizability.ts';
+} from '../linearizability/linearizability.ts';
 import type { AnyModel } from '../models/all.ts';
 import { withQuotedStrings } from '../models/format-value.ts';
 import { checkCausal, type CausalResult } from './check.ts';

@@ -4,9 +4,9 @@
  */
 import { getInt, getItem } from '../../base/checked.ts';
 import { bisect } from '../../base/lists.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import { buildClientChains } from '../search/chains.ts';
-import { sortGraph, type Predecessors } from '../sort-graph.ts';
+import { sortGraph, type Predecessors } from '../histories/sort-graph.ts';
 
 /** The source of a read that observed the initial value. */
 export const INITIAL = -1;

@@ -1,8 +1,8 @@
 /** The orders that explain a causally consistent history, and the other definitions' view of it. */
-import type { HistoryOperation } from '../history.ts';
-import type { LinearizabilityOptions } from '../linearizability.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import type { LinearizabilityOptions } from '../linearizability/linearizability.ts';
 import type { AnyModel } from '../models/all.ts';
-import type { Proof, ValidOrder } from '../valid-order.ts';
+import type { Proof, ValidOrder } from './valid-order.ts';
 import { decideCausalDefinitions, type CausalDefinitions } from './definitions.ts';
 import { describeDifference } from './explain.ts';
 import type { CausalOrder } from './order.ts';

@@ -1,7 +1,10 @@
 /** The search for the write that each read observed. There is a choice only if values repeat. */
 import { canonical, type Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../history.ts';
-import { getInitialState, type LinearizabilityOptions } from '../linearizability.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import {
+  getInitialState,
+  type LinearizabilityOptions,
+} from '../linearizability/linearizability.ts';
 import type { AnyModel } from '../models/all.ts';
 import { isEqualJson } from '../models/model.ts';
 import { filterInformative } from '../search/problem.ts';

@@ -11,8 +11,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
-import type { HistoryOperation } from '../history.ts';
-import { sortGraph } from '../sort-graph.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import { sortGraph } from '../histories/sort-graph.ts';
 import { INITIAL, type CausalOrder, type Sources } from './order.ts';
 
 export interface Precedence {

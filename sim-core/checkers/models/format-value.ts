@@ -4,7 +4,7 @@
  * If a history mixes strings and numbers, the string `"4"` is also quoted (`withQuotedStrings`).
  */
 import { canonical, type Json } from '../../base/json.ts';
-import { formatData } from '../../base/packed.ts';
+import { formatData } from '../../conventions/packed.ts';
 import type { AnyModel } from './all.ts';
 import type { ModelCall, ValueKind } from './model.ts';
 

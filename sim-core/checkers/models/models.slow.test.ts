@@ -6,10 +6,10 @@ import {
   createReferenceObject,
   SMALL,
   type GeneratedHistory,
-} from '../../testing/any-history.ts';
-import { parseDrawing } from '../../testing/drawing.ts';
-import type { ObjectResult } from '../../testing/plain-objects.ts';
-import type { HistoryOperation } from '../history.ts';
+} from '../../testing/histories/any-history.ts';
+import { parseDrawing } from '../../testing/histories/drawing.ts';
+import type { ObjectResult } from '../../testing/histories/plain-objects.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import { MODELS, type AnyModel } from './all.ts';
 import { isList } from './model.ts';
 

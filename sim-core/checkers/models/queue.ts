@@ -3,7 +3,7 @@
  * `empty` if there is none.
  */
 import type { Json } from '../../base/json.ts';
-import { JsonMap } from '../json-map.ts';
+import { JsonMap } from '../histories/json-map.ts';
 import {
   getArgument,
   becomes,

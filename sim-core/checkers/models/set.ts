@@ -5,7 +5,7 @@
 import { canonical, type Json } from '../../base/json.ts';
 import { bisect } from '../../base/lists.ts';
 import { compareNames } from '../../base/names.ts';
-import { JsonMap } from '../json-map.ts';
+import { JsonMap } from '../histories/json-map.ts';
 import { getArgument, becomes, isList, expectResult, isEqualJson } from './model.ts';
 import type { Model, ModelCall, OperationModel } from './model.ts';
 import { formatValues, formatValue } from './format-value.ts';

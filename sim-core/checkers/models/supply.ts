@@ -4,7 +4,7 @@
  * produced. During a search, it prunes states from which the next result is impossible.
  */
 import type { Json } from '../../base/json.ts';
-import { JsonMap } from '../json-map.ts';
+import { JsonMap } from '../histories/json-map.ts';
 import type { Effects, ModelCall } from './model.ts';
 
 /** Starts from a state, and collects the calls that may follow in any order. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { begins, ends, executes } from '../../testing/request-events.ts';
-import { judgeEvents } from '../../testing/event-builder.ts';
-import { holds, type ClaimInfo } from '../claim.ts';
+import { begins, ends, executes } from '../../testing/events/request-events.ts';
+import { judgeEvents } from '../../testing/events/event-builder.ts';
+import { holds, type ClaimInfo } from '../claims/claim.ts';
 import { eachEventually, eventually, judgeMissingEvent, onOperationEnd } from './eventually.ts';
 
 const WORDS: ClaimInfo = { name: 'it-happens', kind: 'eventually', sentence: '', source: '' };

@@ -1,5 +1,5 @@
 /** Liveness claims: something must happen at some point in the run, or by its end. */
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import {
   holds,
@@ -9,17 +9,21 @@ import {
   type ClaimInfo,
   type Judgement,
   type RunEnd,
-} from '../claim.ts';
-import { findStateMethod } from '../state-method.ts';
-import { createHistoryRecorder, HISTORY_EVENTS, type HistoryOperation } from '../history.ts';
-import { serializeState, toKeySet, type MonitorState } from '../monitor-state.ts';
+} from '../claims/claim.ts';
+import { findStateMethod } from '../claims/state-method.ts';
+import {
+  createHistoryRecorder,
+  HISTORY_EVENTS,
+  type HistoryOperation,
+} from '../histories/history.ts';
+import { serializeState, toKeySet, type MonitorState } from '../claims/monitor-state.ts';
 import {
   startObserver,
   getObserverMemory,
   type Observer,
   type ObserverFactory,
-} from '../observer.ts';
-import { toWitness } from '../stated.ts';
+} from '../claims/observer.ts';
+import { toWitness } from '../claims/stated.ts';
 
 /**
  * @param test creates the observer for one run, whose first judgement is final

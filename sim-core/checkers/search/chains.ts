@@ -8,7 +8,7 @@
  */
 import { getInt, getItem } from '../../base/checked.ts';
 import { Heap } from '../../base/heap.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 
 export interface Chains {
   /** For each operation, its chain. */

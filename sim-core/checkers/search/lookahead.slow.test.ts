@@ -1,9 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyHistory, SMALL, type HistoryStyle } from '../../testing/any-history.ts';
-import { listOrders, isLinearizable, mayHaveHappened } from '../../testing/brute-force.ts';
-import type { HistoryOperation } from '../history.ts';
-import { getInitialState } from '../linearizability.ts';
+import { anyHistory, SMALL, type HistoryStyle } from '../../testing/histories/any-history.ts';
+import {
+  listOrders,
+  isLinearizable,
+  mayHaveHappened,
+} from '../../testing/histories/brute-force.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import { getInitialState } from '../linearizability/linearizability.ts';
 import { MODELS, type AnyModel } from '../models/all.ts';
 import { createLookaheadProblem } from './lookahead.ts';
 import { filterInformative } from './problem.ts';

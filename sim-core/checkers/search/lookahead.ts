@@ -13,7 +13,7 @@
  */
 import { getInt } from '../../base/checked.ts';
 import { canonical } from '../../base/json.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { AnyModel } from '../models/all.ts';
 import { buildRealTimeChains, type Chains } from './chains.ts';
 import { createProblem, type SearchInput } from './problem.ts';

@@ -1,6 +1,6 @@
 /** Search problems: histories converted to the form that the search uses. */
 import type { Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { Chains } from './chains.ts';
 import type { Problem } from './search.ts';

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { anyHistory, SMALL } from '../../testing/any-history.ts';
-import { isLinearizable } from '../../testing/brute-force.ts';
-import { getInitialState } from '../linearizability.ts';
+import { anyHistory, SMALL } from '../../testing/histories/any-history.ts';
+import { isLinearizable } from '../../testing/histories/brute-force.ts';
+import { getInitialState } from '../linearizability/linearizability.ts';
 import { MODELS } from '../models/all.ts';
 import { filterInformative } from './problem.ts';
 import { searchSparse } from './sparse.ts';

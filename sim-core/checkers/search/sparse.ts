@@ -4,7 +4,7 @@
  * the full search's time on such a history. It gives up after a few attempts per operation.
  */
 import type { Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { SearchInput } from './problem.ts';
 import { APPLY_COST } from './states.ts';
 

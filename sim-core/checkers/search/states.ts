@@ -1,7 +1,7 @@
 /** State interning. The search represents the states of an object as small integers. */
 import { getInt } from '../../base/checked.ts';
 import { canonical, type Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { NextState } from '../models/model.ts';
 
 export type Apply = (state: Json, operation: HistoryOperation) => NextState<Json>;

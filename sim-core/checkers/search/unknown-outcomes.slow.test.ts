@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyHistory, SMALL, type HistoryStyle } from '../../testing/any-history.ts';
-import type { HistoryOperation } from '../history.ts';
-import { getInitialState } from '../linearizability.ts';
+import { anyHistory, SMALL, type HistoryStyle } from '../../testing/histories/any-history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import { getInitialState } from '../linearizability/linearizability.ts';
 import { MODELS, type AnyModel } from '../models/all.ts';
 import { buildRealTimeChains } from './chains.ts';
 import { createLookaheadProblem } from './lookahead.ts';

@@ -10,7 +10,7 @@
  *
  * Neither change alters the verdict or the first return that no order explains.
  */
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { SearchInput } from './problem.ts';
 
 export interface NarrowedHistory {

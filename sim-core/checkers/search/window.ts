@@ -5,7 +5,7 @@
  * proves nothing.
  */
 import { getItem } from '../../base/checked.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import { findImpossibleResult } from '../unique/impossible-result.ts';
 import { createLookaheadProblem, mayBeImpossible } from './lookahead.ts';
 import { truncateAtReturn, type SearchInput } from './problem.ts';

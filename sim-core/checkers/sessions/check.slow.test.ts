@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { storeReads, begins, crash, ends, storeWrites } from '../../testing/session.ts';
-import type { EventBuilder } from '../../testing/event-builder.ts';
+import { storeReads, begins, crash, ends, storeWrites } from '../../testing/events/session.ts';
+import type { EventBuilder } from '../../testing/events/event-builder.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   checkSessions,

@@ -9,10 +9,10 @@ import {
   storeWrites,
   reads,
   writes,
-} from '../../testing/session.ts';
-import { sends } from '../../testing/request-events.ts';
-import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
-import { createMonitors, type ClaimInfo } from '../claim.ts';
+} from '../../testing/events/session.ts';
+import { sends } from '../../testing/events/request-events.ts';
+import { event, judgeEvents, type EventBuilder } from '../../testing/events/event-builder.ts';
+import { createMonitors, type ClaimInfo } from '../claims/claim.ts';
 import { sessionGuarantee, sessionGuarantees } from './claims.ts';
 import { SESSION_GUARANTEES, type VersionScope, type SessionGuarantee } from './check.ts';
 

@@ -1,9 +1,9 @@
 /** Session guarantees as claims. Each claim checks one guarantee, or all four, for every client. */
 import { unreachable } from '../../base/assert.ts';
-import { holds, violated, type Claim, type ClaimInfo, type Monitor } from '../claim.ts';
-import { count } from '../../base/format.ts';
-import type { ClaimMemory } from '../memory.ts';
-import { toWitness } from '../stated.ts';
+import { holds, violated, type Claim, type ClaimInfo, type Monitor } from '../claims/claim.ts';
+import { count } from '../../base/text/format.ts';
+import type { ClaimMemory } from '../claims/memory.ts';
+import { toWitness } from '../claims/stated.ts';
 import {
   checkSessions,
   SESSION_GUARANTEES,

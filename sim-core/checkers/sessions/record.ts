@@ -1,9 +1,9 @@
 /** Session recording: the clients' operations, and the versions that stores report for them. */
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { createHistoryRecorder, type HistoryOperation } from '../history.ts';
-import { serializeState, projectMap, toKeySet } from '../monitor-state.ts';
-import { readFact } from '../stated.ts';
+import { createHistoryRecorder, type HistoryOperation } from '../histories/history.ts';
+import { serializeState, projectMap, toKeySet } from '../claims/monitor-state.ts';
+import { readFact } from '../claims/stated.ts';
 
 /**
  * An operation in a session. A session belongs to one client. The session continues after a call

@@ -7,11 +7,11 @@
  * earlier write of its value. Any other choice would have a cycle too, because a graph without one
  * gives a serial order.
  */
-import type { Fields } from '../../base/fields.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import { isEqualJson } from '../models/model.ts';
-import { sortGraph } from '../sort-graph.ts';
-import { getRow, listAccesses, type Access } from './model.ts';
+import { sortGraph } from '../histories/sort-graph.ts';
+import { getRow, listAccesses, type Access } from '../models/database.ts';
 
 type Transaction = HistoryOperation;
 

@@ -3,7 +3,7 @@
  * process. Another model lies between two checks: it fails if the weaker one fails, and holds if
  * the stronger one holds. Between the two, the pass of the weaker check is undermined.
  */
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import type { Warning, Workload, WorkloadResult } from '../workloads/workload.ts';
 import { chooseLevel, listApproximated, splitModels, type Level } from './levels.ts';
 import { createTransactionWorkload, UNTIMED } from './workload.ts';

@@ -1,6 +1,6 @@
 /** Sentences about anomalies: their names, their meaning, and the reason for each edge. */
 import { unreachable } from '../../base/assert.ts';
-import { capitalise } from '../../base/format.ts';
+import { capitalise } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatTyped, formatValue } from '../models/format-value.ts';
 import { isEqualJson, isList } from '../models/model.ts';

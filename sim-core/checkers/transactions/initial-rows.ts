@@ -1,5 +1,5 @@
 /** The initial values of registers that the reads of transactions suggest, if none are stated. */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { isList } from '../models/model.ts';
 import type { Transaction } from './transaction.ts';

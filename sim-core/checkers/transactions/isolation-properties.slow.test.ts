@@ -3,7 +3,7 @@ import {
   applyStep,
   createCrossedReads,
   createTransactions,
-} from '../../testing/any-transactions.ts';
+} from '../../testing/histories/any-transactions.ts';
 import { describeEdge, describeWrongRead } from './explain-anomaly.ts';
 import { checkIsolation } from './isolation.ts';
 import { LEVELS } from './levels.ts';

@@ -11,8 +11,8 @@
  * means that an order exists.
  */
 import { assert } from '../../base/assert.ts';
-import type { Fields } from '../../base/fields.ts';
-import type { Judgement } from '../claim.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import type { Judgement } from '../claims/claim.ts';
 import { isEqualJson, isList } from '../models/model.ts';
 import { computeDefaultBudget } from '../search/problem.ts';
 import { findCycles, findRealTimeCycle, hasProcessOrder } from './cycles.ts';
@@ -20,7 +20,7 @@ import { DependencyGraph } from './graph.ts';
 import { findCommitted, groupByKey, type KeyHistory } from './keys.ts';
 import { isAtLeast, LEVELS, type Level } from './levels.ts';
 import { ListKey } from './lists.ts';
-import { getRow } from './model.ts';
+import { getRow } from '../models/database.ts';
 import { RegisterKey } from './registers.ts';
 import { searchSerialOrder } from './repeated-values.ts';
 import { SourceChoices } from './sources.ts';

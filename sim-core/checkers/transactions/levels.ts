@@ -3,8 +3,8 @@
  * Theory and Optimistic Implementations for Distributed Transactions", 1999).
  * This file has the only table of their names, which `test`, `judge` and a run's log share.
  */
-import { suggest } from '../../base/nearest.ts';
-import { quoted } from '../../base/quoted.ts';
+import { suggest } from '../../base/text/nearest.ts';
+import { quoted } from '../../base/text/quoted.ts';
 
 /** From the weakest. Each level forbids every anomaly that an earlier level forbids. */
 export const LEVELS = [

@@ -2,10 +2,10 @@
  * Transactions whose writes repeat a value. A read then has several possible sources, so its
  * dependencies are unknown. The search for a serial order needs none, and decides these histories.
  */
-import type { Fields } from '../../base/fields.ts';
-import type { HistoryOperation } from '../history.ts';
-import { checkLinearizability } from '../linearizability.ts';
-import { database } from './model.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import { checkLinearizability } from '../linearizability/linearizability.ts';
+import { database } from '../models/database.ts';
 import { checkSerializable } from './serializable.ts';
 import type { Access, Anomaly, Dependency, Transaction } from './transaction.ts';
 

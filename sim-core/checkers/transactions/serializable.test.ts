@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { Dependency } from './dependencies.ts';
-import { listAccesses } from './model.ts';
+import { listAccesses } from '../models/database.ts';
 import { checkSerializable, judgeSerializable } from './serializable.ts';
 
 const initial = { x: 0, y: 0 };

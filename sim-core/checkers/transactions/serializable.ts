@@ -9,16 +9,16 @@
  * The problem is NP-complete (Papadimitriou, 1979). It is sequential consistency with one client
  * per transaction, so the checker runs that search, with its step budget. Values may repeat.
  */
-import { getFields } from '../../base/fields.ts';
-import { count } from '../../base/format.ts';
+import { getFields } from '../../base/text/fields.ts';
+import { count } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
-import { holds, unknown, violated, type Judgement } from '../claim.ts';
-import { buildWitness, MAX_HIGHLIGHTED } from '../explain.ts';
-import type { HistoryOperation } from '../history.ts';
+import { holds, unknown, violated, type Judgement } from '../claims/claim.ts';
+import { buildWitness, MAX_HIGHLIGHTED } from '../linearizability/explain.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import { DEFAULT_BUDGET } from '../search/problem.ts';
-import { checkSequential } from '../sequential.ts';
+import { checkSequential } from '../sequential/sequential.ts';
 import { findAnomaly, type TransactionAnomaly } from './dependencies.ts';
-import { database, describeAccess } from './model.ts';
+import { database, describeAccess } from '../models/database.ts';
 
 export type SerializabilityResult =
   | { readonly answer: 'serializable'; readonly order: readonly HistoryOperation[] }

@@ -3,7 +3,7 @@
  * a depth limit that doubles, so short cycles are found without exploring a large graph again and
  * again. After a fixed number of steps, the shortest cycle so far is the result.
  */
-import { groupBy } from '../linearizability-parts.ts';
+import { groupBy } from '../linearizability/linearizability-parts.ts';
 import { indexArcs, type Arc } from './arcs.ts';
 
 export interface CycleQuery {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createCrossedReads } from '../../testing/any-transactions.ts';
+import { createCrossedReads } from '../../testing/histories/any-transactions.ts';
 import { checkIsolation } from './isolation.ts';
 import { LEVELS } from './levels.ts';
 import { mergeUntested } from './untested.ts';

@@ -1,9 +1,9 @@
 /** Transactions as a workload: the isolation checker's input, findings and warnings. */
-import { isObject, type Fields } from '../../base/fields.ts';
-import { formatList, formatNumber } from '../../base/format.ts';
+import { isObject, type Fields } from '../../base/text/fields.ts';
+import { formatList, formatNumber } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
 import { isList } from '../models/model.ts';
-import { advise } from '../remedies.ts';
+import { advise } from '../claims/remedies.ts';
 import { formatJson } from '../workloads/results.ts';
 import type { Finding, Warning, Workload, WorkloadOperation } from '../workloads/workload.ts';
 import type { WorkloadResult } from '../workloads/workload.ts';
@@ -13,7 +13,7 @@ import { mentionAnomaly, nameAnomaly, nameKey, nameTransaction } from './explain
 import { findUnwrittenRows } from './initial-rows.ts';
 import { checkIsolation, type IsolationResult } from './isolation.ts';
 import { isAtLeast, LEVELS, listFrom, type Level } from './levels.ts';
-import { getRow } from './model.ts';
+import { getRow } from '../models/database.ts';
 import { isAltered, isTransaction, listSteps, toTransactions } from './steps.ts';
 import type { Anomaly, Transaction } from './transaction.ts';
 import { warnOfUntested } from './untested.ts';

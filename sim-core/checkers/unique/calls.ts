@@ -2,8 +2,8 @@
  * Operations viewed as register or queue calls. If every value is written only once, each result
  * identifies its write, and no search is needed.
  */
-import { JsonMap } from '../json-map.ts';
-import type { HistoryOperation } from '../history.ts';
+import { JsonMap } from '../histories/json-map.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { PlainOperation } from '../models/model.ts';
 

@@ -7,7 +7,7 @@
  *     B                 |---- get ac ----|        would try them all to find that out.
  */
 import type { Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../history.ts';
+import type { HistoryOperation } from '../histories/history.ts';
 import type { AnyModel } from '../models/all.ts';
 import type { Conflict } from './calls.ts';
 

@@ -13,8 +13,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../history.ts';
-import { JsonMap } from '../json-map.ts';
+import type { HistoryOperation } from '../histories/history.ts';
+import { JsonMap } from '../histories/json-map.ts';
 import type { PlainCall, QuickResult } from './calls.ts';
 import { findWindow } from './time-window.ts';
 

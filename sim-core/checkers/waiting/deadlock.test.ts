@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { crashes, executes, reports } from '../../testing/request-events.ts';
-import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
-import { awaits, has, releases, resumes, uses, wants } from '../../testing/waiting.ts';
-import type { ClaimInfo } from '../claim.ts';
-import { readFact } from '../stated.ts';
+import { crashes, executes, reports } from '../../testing/events/request-events.ts';
+import { event, judgeEvents, type EventBuilder } from '../../testing/events/event-builder.ts';
+import { awaits, has, releases, resumes, uses, wants } from '../../testing/events/waiting.ts';
+import type { ClaimInfo } from '../claims/claim.ts';
+import { readFact } from '../claims/stated.ts';
 import { deadlockFree } from './deadlock.ts';
 import { WaitForGraph, type WaitForOptions } from './wait-for.ts';
 

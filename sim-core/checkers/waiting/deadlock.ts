@@ -3,10 +3,10 @@
  * closes it (Coffman, Elphick and Shoshani, "System Deadlocks", 1971: circular wait, the fourth
  * condition).
  */
-import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claim.ts';
-import { count } from '../../base/format.ts';
-import { stateUntilDecided } from '../monitor-state.ts';
-import { toWitness } from '../stated.ts';
+import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claims/claim.ts';
+import { count } from '../../base/text/format.ts';
+import { stateUntilDecided } from '../claims/monitor-state.ts';
+import { toWitness } from '../claims/stated.ts';
 import {
   CALL_EVENTS,
   RESOURCE_EVENTS,

@@ -1,6 +1,6 @@
 /** Detection of resource requests that are still pending at the end of a run. */
 import { formatRoundedTime } from '../../base/time.ts';
-import { holds, unknown, violated, type Claim, type ClaimInfo } from '../claim.ts';
+import { holds, unknown, violated, type Claim, type ClaimInfo } from '../claims/claim.ts';
 import {
   RESOURCE_EVENTS,
   WaitForGraph,

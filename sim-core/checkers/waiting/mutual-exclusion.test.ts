@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { crashes } from '../../testing/request-events.ts';
-import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
-import { has, releases, wants } from '../../testing/waiting.ts';
-import type { ClaimInfo } from '../claim.ts';
+import { crashes } from '../../testing/events/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/events/event-builder.ts';
+import { has, releases, wants } from '../../testing/events/waiting.ts';
+import type { ClaimInfo } from '../claims/claim.ts';
 import { mutualExclusion } from './mutual-exclusion.ts';
 
 const WORDS: ClaimInfo = {

@@ -9,9 +9,9 @@
  * party no longer acts.
  */
 import { formatRoundedTime } from '../../base/time.ts';
-import { formatTimes } from '../../base/format.ts';
-import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claim.ts';
-import { stateUntilDecided } from '../monitor-state.ts';
+import { formatTimes } from '../../base/text/format.ts';
+import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claims/claim.ts';
+import { stateUntilDecided } from '../claims/monitor-state.ts';
 import { isConflicting, RESOURCE_EVENTS, WaitForGraph } from './wait-for.ts';
 
 /**

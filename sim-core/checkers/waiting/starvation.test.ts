@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { crashes } from '../../testing/request-events.ts';
-import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
-import { has, releases, uses, wants } from '../../testing/waiting.ts';
-import type { ClaimInfo } from '../claim.ts';
+import { crashes } from '../../testing/events/request-events.ts';
+import { judgeEvents, type EventBuilder } from '../../testing/events/event-builder.ts';
+import { has, releases, uses, wants } from '../../testing/events/waiting.ts';
+import type { ClaimInfo } from '../claims/claim.ts';
 import { starvationFree } from './starvation.ts';
 
 const WORDS: ClaimInfo = {

@@ -14,11 +14,11 @@ import {
   type Judgement,
   type Monitor,
   type RunEnd,
-} from '../claim.ts';
+} from '../claims/claim.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { count, formatTimes } from '../../base/format.ts';
-import { stateUntilDecided } from '../monitor-state.ts';
-import { readFact } from '../stated.ts';
+import { count, formatTimes } from '../../base/text/format.ts';
+import { stateUntilDecided } from '../claims/monitor-state.ts';
+import { readFact } from '../claims/stated.ts';
 import {
   isConflicting,
   RESOURCE_EVENTS,

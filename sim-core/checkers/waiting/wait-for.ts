@@ -25,8 +25,8 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { Instant } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { serializeState, projectMap, type MonitorState } from '../monitor-state.ts';
-import { readFact, type FactFields } from '../stated.ts';
+import { serializeState, projectMap, type MonitorState } from '../claims/monitor-state.ts';
+import { readFact, type FactFields } from '../claims/stated.ts';
 
 export type Party = string;
 

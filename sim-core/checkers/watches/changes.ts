@@ -2,7 +2,7 @@
 import type { Json } from '../../base/json.ts';
 import { bisect } from '../../base/lists.ts';
 import { compareNames } from '../../base/names.ts';
-import type { FactFields } from '../stated.ts';
+import type { FactFields } from '../claims/stated.ts';
 
 /** A write to one key. All changes with the same version form one transaction. */
 export interface StoreChange {

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Fact } from '../../kernel/facts.ts';
-import { violatedByDefinition } from '../../testing/watch-definitions.ts';
-import { anyDamage, applyDamage } from '../../testing/watch-damage.ts';
-import { anyCorrectWatch, anyNoise, toFactEvents } from '../../testing/watch-stream.ts';
+import type { Fact } from '../../kernel/parts/facts.ts';
+import { violatedByDefinition } from '../../testing/events/watch-definitions.ts';
+import { anyDamage, applyDamage } from '../../testing/events/watch-damage.ts';
+import { anyCorrectWatch, anyNoise, toFactEvents } from '../../testing/events/watch-stream.ts';
 import { WATCH_GUARANTEES, type WatchViolation, type WatchGuarantee } from './violation.ts';
 import { checkWatches, countPremises } from './check.ts';
 import { createWatchRecorder } from './record.ts';

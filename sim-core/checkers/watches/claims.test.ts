@@ -1,8 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Fact } from '../../kernel/facts.ts';
-import { judgeEvents } from '../../testing/event-builder.ts';
-import { bookmark, commits, toFactEvents, sees, watches } from '../../testing/watch-stream.ts';
-import type { ClaimInfo } from '../claim.ts';
+import type { Fact } from '../../kernel/parts/facts.ts';
+import { judgeEvents } from '../../testing/events/event-builder.ts';
+import {
+  bookmark,
+  commits,
+  toFactEvents,
+  sees,
+  watches,
+} from '../../testing/events/watch-stream.ts';
+import type { ClaimInfo } from '../claims/claim.ts';
 import { WATCH_GUARANTEES, type WatchGuarantee } from './violation.ts';
 import { watchGuarantee } from './claims.ts';
 

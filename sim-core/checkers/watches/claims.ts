@@ -1,7 +1,7 @@
 /** Watch guarantees as claims. Each claim checks all watchers of a run against one guarantee. */
-import { holds, violated, type Claim, type ClaimInfo } from '../claim.ts';
-import { count } from '../../base/format.ts';
-import type { ClaimMemory } from '../memory.ts';
+import { holds, violated, type Claim, type ClaimInfo } from '../claims/claim.ts';
+import { count } from '../../base/text/format.ts';
+import type { ClaimMemory } from '../claims/memory.ts';
 import type { WatchGuarantee } from './violation.ts';
 import { checkWatches, countPremises } from './check.ts';
 import { createWatchRecorder, serializeRecord } from './record.ts';

@@ -1,9 +1,9 @@
 /** Watch recording: the stores' writes, and the watchers' subscriptions and received events. */
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { serializeState, projectMap } from '../monitor-state.ts';
-import { groupBy } from '../linearizability-parts.ts';
-import { readFact, type FactFields } from '../stated.ts';
+import { serializeState, projectMap } from '../claims/monitor-state.ts';
+import { groupBy } from '../linearizability/linearizability-parts.ts';
+import { readFact, type FactFields } from '../claims/stated.ts';
 import type { StoreChange } from './changes.ts';
 
 export interface WatchRecord {

@@ -4,7 +4,7 @@
  * tests (tests/robustness/validate/watch.go). Versions are store-wide, like etcd's revisions and
  * Flux's root numbers.
  */
-import { toWitness } from '../stated.ts';
+import { toWitness } from '../claims/stated.ts';
 import type { BookmarkEvent, ObservedEvent } from './record.ts';
 import type { AlignedWatch } from './align.ts';
 

@@ -10,11 +10,11 @@
  * overlap. The cost is one sort, and one pass over the balances.
  */
 import { isEqualJson, isList } from '../models/model.ts';
-import { getFields, isObject } from '../../base/fields.ts';
-import { countLarge, formatNumber } from '../../base/format.ts';
+import { getFields, isObject } from '../../base/text/fields.ts';
+import { countLarge, formatNumber } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatValue } from '../models/format-value.ts';
-import { advise } from '../remedies.ts';
+import { advise } from '../claims/remedies.ts';
 import { conclude, formatJson, isOk, Violations, warnOfInitial, type Example } from './results.ts';
 import type { Warning, Workload, WorkloadOperation } from './workload.ts';
 import type { WorkloadOptions, WorkloadResult } from './workload.ts';

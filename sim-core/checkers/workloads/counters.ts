@@ -9,10 +9,10 @@
  * In Jepsen's `counter`, every read lies between the adds that were acknowledged before it and
  * those that began before its end. Both checks sort the operations and make one pass.
  */
-import { countLarge, formatNumber } from '../../base/format.ts';
+import { countLarge, formatNumber } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
 import { bisect, sum } from '../../base/lists.ts';
-import { advise } from '../remedies.ts';
+import { advise } from '../claims/remedies.ts';
 import {
   conclude,
   inferFinalReads,

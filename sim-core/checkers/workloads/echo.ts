@@ -5,8 +5,8 @@
  *     p0 |- echo "a", returns {echo: "b"} -|     a wrong reply
  */
 import { toIdentity } from '../models/model.ts';
-import { countLarge } from '../../base/format.ts';
-import { isObject } from '../../base/fields.ts';
+import { countLarge } from '../../base/text/format.ts';
+import { isObject } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { conclude, formatJson, isOk, Violations } from './results.ts';
 import type { Workload, WorkloadOperation, WorkloadResult } from './workload.ts';

@@ -1,8 +1,8 @@
 /** The results of workloads: one example of each kind of violation, and the shared wording. */
 import { canonical, type Json } from '../../base/json.ts';
-import { shorten } from '../../base/packed.ts';
+import { shorten } from '../../conventions/packed.ts';
 import { escapeInvisible } from '../models/format-value.ts';
-import { advise } from '../remedies.ts';
+import { advise } from '../claims/remedies.ts';
 import type { Finding, Warning, WorkloadOperation, WorkloadResult } from './workload.ts';
 
 /** A finding whose witness is the culprit and `others`. */

@@ -11,7 +11,7 @@
  * linear in the total length of the reads.
  */
 import { isList, toIdentity } from '../models/model.ts';
-import { countLarge, formatNumber } from '../../base/format.ts';
+import { countLarge, formatNumber } from '../../base/text/format.ts';
 import { getItem } from '../../base/checked.ts';
 import type { Json } from '../../base/json.ts';
 import {

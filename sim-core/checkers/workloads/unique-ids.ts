@@ -6,7 +6,7 @@
  */
 import type { Json } from '../../base/json.ts';
 import { toIdentity } from '../models/model.ts';
-import { countLarge } from '../../base/format.ts';
+import { countLarge } from '../../base/text/format.ts';
 import { conclude, formatJson, isOk, Violations } from './results.ts';
 import type { Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
 

@@ -2,12 +2,12 @@
  * Workloads: kinds of test, as in Jepsen and Maelstrom, whose property is not the linearizability
  * of one object. A workload recognises its own operations and checks them.
  */
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { OperationOutcome } from '../../trace/event.ts';
-import type { Assumption } from '../assumptions.ts';
-import type { Judgement } from '../claim.ts';
-import type { CycleEdge } from '../evidence.ts';
+import type { Assumption } from '../claims/assumptions.ts';
+import type { Judgement } from '../claims/claim.ts';
+import type { CycleEdge } from '../claims/evidence.ts';
 
 /** An operation as Jepsen records it: a function and one value. */
 export interface WorkloadOperation {

@@ -10,7 +10,7 @@ import { PRIORITY, type Move } from '../states/moves.ts';
 import { getValue } from '../states/rows.ts';
 import { createMoveList, getPosition, type MoveList, type Step } from '../states/space.ts';
 import { hash64, ValueMap } from '../states/values.ts';
-import type { Dice } from './dice.ts';
+import type { Dice } from '../states/dice.ts';
 import type { Triggers } from './triggers.ts';
 import type { Walk } from './walk.ts';
 

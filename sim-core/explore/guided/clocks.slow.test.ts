@@ -1,6 +1,6 @@
 /** The guided search of protocols whose nodes read a clock. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/authoring/user-protocol.ts';
 
 function search(body) {
   const { examples } = loadBody(body).runJob('guided', { claims: ['safe'], effort: 0.02 });

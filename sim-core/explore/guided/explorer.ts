@@ -2,7 +2,7 @@
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { Bursts } from './bursts.ts';
 import { Corpus } from './corpus.ts';
-import type { Dice } from './dice.ts';
+import type { Dice } from '../states/dice.ts';
 import { Features } from './features.ts';
 import type { Style } from './plan.ts';
 import { Triggers } from './triggers.ts';

@@ -8,7 +8,7 @@
  *   newer. It is newer if the sender has forgotten it in a crash.
  */
 import { getInt, getItem } from '../../base/checked.ts';
-import { dropExact } from '../../base/exact.ts';
+import { dropExact } from '../../conventions/exact.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { PairTable } from '../states/pair-table.ts';
 import { getValue, type Row } from '../states/rows.ts';

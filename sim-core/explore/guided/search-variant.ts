@@ -3,7 +3,7 @@ import type { Computation } from '../../base/computation.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import { getSearchSeed } from '../../lesson/search-seed.ts';
 import type { GuidedSearchResult } from '../../reports/guided.ts';
-import { getModel } from '../search-protocol.ts';
+import { getModel } from '../exhaustive/search-protocol.ts';
 import type { GuidedTask } from './plan.ts';
 import { searchGuided } from './search.ts';
 import { listTargets } from './targets.ts';

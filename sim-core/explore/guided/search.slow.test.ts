@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadTrustedScenario } from '../../authoring/source/load-trusted.ts';
 import { finish } from '../../base/computation.ts';
 import { run } from '../../run/run.ts';
-import { getModel, searchProtocol, toModelSpec } from '../search-protocol.ts';
+import { getModel, searchProtocol, toModelSpec } from '../exhaustive/search-protocol.ts';
 import { planSearches, planSearchesAfter, reportSearches } from './plan.ts';
 import { searchGuided } from './search.ts';
 import { listOpenClaims, listTargets } from './targets.ts';

@@ -16,13 +16,13 @@
  * more work to find Raft's Figure 8. Bursts without coverage needed six times as much.
  */
 import type { Computation } from '../../base/computation.ts';
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { GuidedSearchResult, GuidedViolation } from '../../reports/guided.ts';
 import { MEGABYTE } from '../../reports/search.ts';
 import { isModelCheckable } from '../states/findings.ts';
 import { TimedSearch } from '../timed/search.ts';
-import { Dice } from './dice.ts';
+import { Dice } from '../states/dice.ts';
 import { Explorer } from './explorer.ts';
 import { getStyle, TIMED_SHARE, type GuidedTask } from './plan.ts';
 import { isSettled, type Targets } from './targets.ts';

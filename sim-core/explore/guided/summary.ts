@@ -2,12 +2,12 @@
  * Summaries of the fields of nodes and messages. A summary leaves out which node a name refers to,
  * and lists the numbers apart, so that `features.ts` can replace them with their ranks.
  */
-import { dropExact } from '../../base/exact.ts';
-import { getFields, isObject } from '../../base/fields.ts';
+import { dropExact } from '../../conventions/exact.ts';
+import { getFields, isObject } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { MAP, SET } from '../../base/packed.ts';
-import type { NodeView } from '../../kernel/system-view.ts';
-import { describeProgress } from '../../trace/user-script.ts';
+import { MAP, SET } from '../../conventions/packed.ts';
+import type { NodeView } from '../../kernel/events/system-view.ts';
+import { describeProgress } from '../../trace/words/user-script.ts';
 import { hash64 } from '../states/values.ts';
 
 export interface Summary {

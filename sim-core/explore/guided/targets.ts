@@ -1,10 +1,10 @@
 /** The claims that a guided search of a variant looks for, and the findings that end it. */
-import { CALLS_RETURN } from '../../base/calls-return.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { SearchReport } from '../../reports/search.ts';
-import { getModel } from '../search-protocol.ts';
+import { getModel } from '../exhaustive/search-protocol.ts';
 import { isModelCheckable } from '../states/findings.ts';
 
 export interface Targets {

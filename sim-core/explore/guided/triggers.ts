@@ -4,7 +4,7 @@ import { PRIORITY, type Move } from '../states/moves.ts';
 import { getValue } from '../states/rows.ts';
 import { getPosition, type MoveList } from '../states/space.ts';
 import { hash64, mix32 } from '../states/values.ts';
-import type { Dice } from './dice.ts';
+import type { Dice } from '../states/dice.ts';
 import type { Walk } from './walk.ts';
 
 /** `work` is a step that follows by itself, such as the end of a write or a reconnection. */

@@ -1,9 +1,9 @@
 /** The claims along a walk. A violation counts if a timed run repeats it, and is then shortened. */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { GuidedViolation } from '../../reports/guided.ts';
 import { Recovery } from '../recovery/recovery.ts';

@@ -2,8 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../spec/spec.ts';
 import { parseLink } from '../../spec/schema.ts';
-import { getVerdict, loadBody, replayLink, toLink, unwrap } from '../../testing/user-protocol.ts';
-import type { TestProtocol } from '../../testing/user-protocol.ts';
+import {
+  getVerdict,
+  loadBody,
+  replayLink,
+  toLink,
+  unwrap,
+} from '../../testing/authoring/user-protocol.ts';
+import type { TestProtocol } from '../../testing/authoring/user-protocol.ts';
 import {
   describeFinding,
   type LivenessOptions,

@@ -6,9 +6,9 @@
  * confirms every lasso, exactly as it does when a link is opened.
  */
 import { assert } from '../../base/assert.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
 import { describeConstraints } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -19,7 +19,7 @@ import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';
 import { SCRIPT_LIMIT } from '../states/script-limit.ts';
 import { MAX_BYTES } from '../../reports/search.ts';
-import { validateModel } from '../states/validate-model.ts';
+import { validateModel } from '../exhaustive/validate-model.ts';
 import { checkReadings } from '../timed/readings.ts';
 import { listExactLassos, listGrowingLassos, type Candidate, type Region } from './candidates.ts';
 import { Traversal } from './graph.ts';

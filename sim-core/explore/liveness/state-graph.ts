@@ -10,10 +10,10 @@
 import { getItem } from '../../base/checked.ts';
 import { Heap } from '../../base/heap.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
-import { holds, type Claim } from '../../checkers/claim.ts';
+import { holds, type Claim } from '../../checkers/claims/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { getLimits } from '../limits.ts';
+import { getLimits } from '../states/limits.ts';
 import { FREE } from '../states/accounts.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
 import { Predicates } from '../states/predicates.ts';

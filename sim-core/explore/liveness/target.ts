@@ -1,12 +1,12 @@
 /** The model and the claims of a liveness search, for the terminal and the page alike. */
-import { quoted } from '../../base/quoted.ts';
-import { suggest } from '../../base/nearest.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { suggest } from '../../base/text/nearest.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import { getLivenessModel, type MinimalModel, type Scenario } from '../../lesson/scenario.ts';
 import { getConfiguration } from '../../run/prepare.ts';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import type { LassoSteps } from '../../run/lasso/judge-lasso.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 

@@ -1,6 +1,6 @@
 /** Tests whether the scripts that are blocked in a state go on in a calm run (`calm-run.ts`). */
-import type { Claim } from '../../checkers/claim.ts';
-import type { BlockedWaits } from '../../checkers/predicate.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import type { BlockedWaits } from '../../checkers/claims/predicate.ts';
 import { getValue, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
 import { CalmRun, MAX_CALM_STEPS, type CalmStep, type CalmStyle } from './calm-run.ts';

@@ -8,7 +8,7 @@
  */
 import { getItem } from '../../base/checked.ts';
 import { getShape } from '../../run/lasso/counters.ts';
-import { Dice } from '../guided/dice.ts';
+import { Dice } from '../states/dice.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
 import { copyRow, newRow, type Row } from '../states/rows.ts';
 import { toTimedMove } from '../states/running-clock.ts';

@@ -9,15 +9,15 @@
  *
  * In the last two cases, neither extreme timing nor a rare order may make the claim true.
  */
-import { keyedRng } from '../../base/rng.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import type { Step } from '../../kernel/interventions.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { keyedRng } from '../../base/random/rng.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { getLivenessModel, type MinimalModel } from '../../lesson/scenario.ts';
 import type { Continuation } from '../../reports/search.ts';
 import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
-import { runLong, type LongRun, type LongRunOptions } from '../../run/lasso/long-run.ts';
+import { runLong, type LongRun, type LongRunOptions } from '../../run/open-end/long-run.ts';
 import {
   createQuietTiming,
   listExtremeTimings,
@@ -25,7 +25,7 @@ import {
 } from '../../run/open-end/extreme-timing.ts';
 import { LONG_PAUSE } from '../../run/open-end/slow-work.ts';
 import { runCluster } from '../../run/run.ts';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
 import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';

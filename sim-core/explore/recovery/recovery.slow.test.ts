@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { generateTest } from '../../jobs/generate-test.ts';
 import { chooseShare, isDue } from '../../testing/depth.ts';
-import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/authoring/user-protocol.ts';
 
 /** Two updates can arrive in the wrong order. `repair` may bring the replica up to date. */
 const toReplica = (loop, repair = '') => `

@@ -5,7 +5,7 @@
  * it soon meets a state that is known to recover. Only real runs answer no (`confirm.ts`).
  */
 import { getItem } from '../../base/checked.ts';
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { MEGABYTE } from '../../reports/search.ts';
 import type { CallIds } from '../states/call-ids.ts';

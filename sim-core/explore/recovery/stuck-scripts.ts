@@ -5,14 +5,14 @@
  * script may be an idle server, so that is a gap, also in a state at rest.
  */
 import { getItem } from '../../base/checked.ts';
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { FoundRun, PathResolver, Findings } from '../states/findings.ts';
 import { MAY_BE_STUCK } from '../states/end-gaps.ts';
 import { listEnds, type StateGraph } from '../states/livelock.ts';
 import { runCluster } from '../../run/run.ts';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
 import { BlockedScripts } from './blocked-scripts.ts';
 

@@ -10,9 +10,9 @@
 import { proposeRemovals } from '../../base/delta-debugging.ts';
 import { withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { RunResult } from '../../run/run.ts';
-import { isPerturbed } from '../../run/steps.ts';
+import { isPerturbed } from '../../spec/steps.ts';
 import type { Intervention, Fault } from '../../spec/spec.ts';
-import { extractSteps } from '../../run/extract-steps.ts';
+import { extractSteps } from '../../run/steps/extract-steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { FAULT_EVENTS } from '../../trace/faults/descriptors.ts';
 import { isFaultEvent } from '../../trace/faults/event-kinds.ts';

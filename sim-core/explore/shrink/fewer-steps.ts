@@ -12,8 +12,8 @@
 import { proposeRemovals } from '../../base/delta-debugging.ts';
 import { getActionKind } from '../../kernel/follow-steps.ts';
 import { isCommandStep } from '../../lesson/live.ts';
-import { isStart } from '../../run/steps.ts';
-import type { Step } from '../../kernel/interventions.ts';
+import { isStart } from '../../spec/steps.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
 import { countNodeSwitches, getStepNode } from './readability.ts';
 import type { Failure, TracedStep, Trials } from './trials.ts';
 

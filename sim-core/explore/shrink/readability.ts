@@ -1,8 +1,8 @@
 /** Readability ranking of failing runs. */
 import { getItem } from '../../base/checked.ts';
-import type { Step } from '../../kernel/interventions.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
 import { isCommandStep } from '../../lesson/live.ts';
-import { findSteps, isPerturbed } from '../../run/steps.ts';
+import { findSteps, isPerturbed } from '../../spec/steps.ts';
 import type { Failure, TracedStep } from './trials.ts';
 
 /**

@@ -3,14 +3,14 @@
  * If the steps also violate the claim in a safe variant, the cause is an unrealistic delay, not the
  * bug.
  */
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { buildCluster, runCluster } from '../../run/run.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import type { RunSpec } from '../../spec/spec.ts';
-import { findSteps } from '../../run/steps.ts';
-import { isSafe } from '../check-interleavings.ts';
+import { findSteps } from '../../spec/steps.ts';
+import { isSafe } from '../exhaustive/check-interleavings.ts';
 
 export interface SafeVariant {
   readonly variant: string;

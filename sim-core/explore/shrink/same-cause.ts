@@ -2,7 +2,7 @@
  * A shrunk run must fail for the same cause. An error in a claim's code and a real violation never
  * replace each other, and a stuck operation never becomes one that a fault or a busy run explains.
  */
-import { unknown, type Claim, type VerdictDetails } from '../../checkers/claim.ts';
+import { unknown, type Claim, type VerdictDetails } from '../../checkers/claims/claim.ts';
 import { isClaimError } from '../../lesson/bug.ts';
 
 export function hasSameCause(original: VerdictDetails, other: VerdictDetails): boolean {

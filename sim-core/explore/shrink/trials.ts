@@ -3,19 +3,19 @@
  * budget.
  */
 import { assert } from '../../base/assert.ts';
-import { isExceeded, type DownLimit } from '../../base/down-limits.ts';
-import type { Claim, Verdict } from '../../checkers/claim.ts';
-import { isViolationFinal, NEEDS_TIME } from '../../checkers/memory.ts';
-import type { Step, Steps } from '../../kernel/interventions.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
-import type { TakenStep } from '../../kernel/world.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import { isExceeded, type DownLimit } from '../../conventions/down-limits.ts';
+import type { Claim, Verdict } from '../../checkers/claims/claim.ts';
+import { isViolationFinal, NEEDS_TIME } from '../../checkers/claims/memory.ts';
+import type { Step, Steps } from '../../kernel/schedule/interventions.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
+import type { TakenStep } from '../../kernel/world/world.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import { runCluster, type RunOptions, type RunResult } from '../../run/run.ts';
 import { isCommandStep } from '../../lesson/live.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
-import { findSteps, withSteps } from '../../run/steps.ts';
+import { findSteps, withSteps } from '../../spec/steps.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
 import type { SafeVariant } from './safe-variants.ts';
 

@@ -1,6 +1,6 @@
 /** Budget accounting. The amount of each budget that a run has spent is one piece of its state. */
 import { getItem } from '../../base/checked.ts';
-import { mayGoDown, type DownLimit } from '../../base/down-limits.ts';
+import { mayGoDown, type DownLimit } from '../../conventions/down-limits.ts';
 import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import type { CrashLimit } from '../../lesson/derived-model.ts';
 import { ValueMap, type Values } from './values.ts';

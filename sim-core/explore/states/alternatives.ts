@@ -1,10 +1,10 @@
 /**
- * Alternatives of a move: the same action with other decisions (`kernel/decisions.ts`). A plain
+ * Alternatives of a move: the same action with other decisions (`kernel/world/decisions.ts`). A plain
  * move takes the first option of each choice and passes every crash point. Taking it reveals the
  * other options, and each of those may reveal further choices.
  */
 import { canonical } from '../../base/json.ts';
-import type { DecisionLog, SearchDecisions } from '../../kernel/decisions.ts';
+import type { DecisionLog, SearchDecisions } from '../../kernel/world/decisions.ts';
 import type { Move } from './moves.ts';
 
 /** What a step decided, and the moves that decide otherwise. */

@@ -1,10 +1,10 @@
 /** Keys without call ids merge only states that behave alike, and make pollers finite. */
 import { describe, expect, it } from 'vitest';
-import { dropExact } from '../../base/exact.ts';
+import { dropExact } from '../../conventions/exact.ts';
 import { searchBothWays } from '../../testing/reference-search.ts';
-import { loadBody } from '../../testing/user-protocol.ts';
-import { describeScript } from '../../trace/user-script.ts';
-import { searchStates } from './search.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
+import { describeScript } from '../../trace/words/user-script.ts';
+import { searchStates } from '../exhaustive/search.ts';
 
 const toPoller = (server, more = '', count = 1) => `
   const client = sim.role('client', { ${count > 1 ? `count: ${count},` : ''} state: { seen: 0 } });

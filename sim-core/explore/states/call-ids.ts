@@ -14,10 +14,10 @@
  * or if the user's own data has a text that looks like one. The keys so far are then outdated.
  */
 import { getItem } from '../../base/checked.ts';
-import { getFields } from '../../base/fields.ts';
-import { SET } from '../../base/packed.ts';
+import { getFields } from '../../base/text/fields.ts';
+import { SET } from '../../conventions/packed.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
-import { listAwaitedCalls } from '../../trace/user-script.ts';
+import { listAwaitedCalls } from '../../trace/words/user-script.ts';
 import { listIds, type CallId } from './id-texts.ts';
 import { newRow, type Row } from './rows.ts';
 import type { StateSpace } from './space.ts';

@@ -2,7 +2,7 @@
  * The state constraints of a user's protocol. The space takes back a step that leads outside one,
  * so no search stores that state, checks it or continues from it.
  */
-import type { StateTest } from '../../checkers/predicate.ts';
+import type { StateTest } from '../../checkers/claims/predicate.ts';
 import type { Constraint, LimitsMet } from '../../lesson/derived-model.ts';
 import { PRIORITY } from './moves.ts';
 import { RowView } from './predicates.ts';

@@ -1,8 +1,8 @@
 /** Messages that report a declared symmetry that does not hold. */
 import type { Json } from '../../base/json.ts';
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import type { Fault } from '../../spec/spec.ts';
-import { describeFault } from '../../lesson/describe-fault.ts';
+import { describeFault } from '../../lesson/words/describe-fault.ts';
 import type { Move } from './moves.ts';
 import type { Renaming } from './symmetry.ts';
 

@@ -1,8 +1,8 @@
 /** Findings of a search. Each new state is checked against the claims when it is discovered. */
-import type { Claim, Judgement } from '../../checkers/claim.ts';
-import { NEEDS_TIME } from '../../checkers/memory.ts';
-import type { PredicateResult } from '../../checkers/predicate.ts';
-import type { Step } from '../../kernel/interventions.ts';
+import type { Claim, Judgement } from '../../checkers/claims/claim.ts';
+import { NEEDS_TIME } from '../../checkers/claims/memory.ts';
+import type { PredicateResult } from '../../checkers/claims/predicate.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { TimedExample } from '../../lesson/timed-run.ts';
 import { CONSTRAINED, CUT_OFF, CYCLE } from './end-gaps.ts';

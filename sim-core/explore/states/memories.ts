@@ -1,5 +1,5 @@
 /**
- * Claim memories, which form one piece of a state (`checkers/memory.ts`). Monitors are mutable and
+ * Claim memories, which form one piece of a state (`checkers/claims/memory.ts`). Monitors are mutable and
  * cannot be copied. A memory therefore stores the events that first led to it. To compute the next
  * memory, these events and the step's events are replayed to a fresh monitor, and the result is
  * cached.
@@ -8,15 +8,15 @@
  * was never exercised is not reported as a pass.
  */
 import type { Json } from '../../base/json.ts';
-import type { Claim, Judgement } from '../../checkers/claim.ts';
+import type { Claim, Judgement } from '../../checkers/claims/claim.ts';
 import {
   isObserved,
   replayClaim,
   normalizeEvent,
   type ClaimMemory,
   type ReplayResult,
-} from '../../checkers/memory.ts';
-import { findStateMethod } from '../../checkers/state-method.ts';
+} from '../../checkers/claims/memory.ts';
+import { findStateMethod } from '../../checkers/claims/state-method.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from '../../trace/event.ts';
 import { PairTable } from './pair-table.ts';
 import { ValueMap, ENTRY_BYTES, type Values } from './values.ts';

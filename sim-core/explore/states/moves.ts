@@ -1,24 +1,24 @@
 /**
  * Moves: the possible next steps for each piece of a state (a node, a message or the environment).
  */
-import type { Range } from '../../base/integers.ts';
+import type { Range } from '../../base/random/integers.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
-import type { SearchDecisions } from '../../kernel/decisions.ts';
-import type { Flight } from '../../kernel/links.ts';
-import type { ChosenOutcome } from '../../kernel/scheduler.ts';
-import { getActionName, type PendingAction } from '../../kernel/perform.ts';
+import type { SearchDecisions } from '../../kernel/world/decisions.ts';
+import type { Flight } from '../../kernel/world/links.ts';
+import type { ChosenOutcome } from '../../kernel/schedule/scheduler.ts';
+import { getActionName, type PendingAction } from '../../kernel/world/perform.ts';
 import { listThreadCalls, describeEntry } from '../../kernel/saved/describe-node.ts';
 import { describeMessage } from '../../kernel/saved/message.ts';
 import { getOwner, type Entry } from '../../kernel/saved/node.ts';
 import { describeEnvironmentAction, describeGroups } from '../../kernel/saved/environment.ts';
 import { awaitsEarlierTimer } from '../../kernel/saved/timer-order.ts';
-import type { TimerSlot } from '../../kernel/timers.ts';
-import type { NodeState, World } from '../../kernel/world.ts';
+import type { TimerSlot } from '../../kernel/world/timers.ts';
+import type { NodeState, World } from '../../kernel/world/world.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import type { Fault } from '../../spec/spec.ts';
-import type { Limits } from '../limits.ts';
+import type { Limits } from './limits.ts';
 import { FREE, type Accounts } from './accounts.ts';
 import type { DecisionResult } from './alternatives.ts';
 import type { PortableShares, SplitMemo } from './split-steps.ts';

@@ -2,18 +2,18 @@
  * The pieces of states: nodes, messages and environments. Each distinct piece is stored once, with
  * its possible moves, under the value number of its description.
  */
-import { isCrashed } from '../../kernel/connections.ts';
-import { closeAsUnknown } from '../../kernel/emit.ts';
-import { LEFT_OPEN, type TraceEvent } from '../../kernel/event.ts';
-import type { Flight } from '../../kernel/links.ts';
+import { isCrashed } from '../../kernel/world/connections.ts';
+import { closeAsUnknown } from '../../kernel/world/emit.ts';
+import { LEFT_OPEN, type TraceEvent } from '../../kernel/events/event.ts';
+import type { Flight } from '../../kernel/world/links.ts';
 import { describeEnvironment, saveEnvironment } from '../../kernel/saved/environment.ts';
 import type { SavedEnvironment } from '../../kernel/saved/environment.ts';
 import { describeMessage, saveMessage } from '../../kernel/saved/message.ts';
 import { saveNode, type Entry, type SavedNode } from '../../kernel/saved/node.ts';
 import { describeSearchedNode } from '../../kernel/saved/timer-order.ts';
-import type { MessageView, NodeView } from '../../kernel/system-view.ts';
-import { viewFlight, viewInbox, viewNode } from '../../kernel/view-world.ts';
-import type { NodeState, World } from '../../kernel/world.ts';
+import type { MessageView, NodeView } from '../../kernel/events/system-view.ts';
+import { viewFlight, viewInbox, viewNode } from '../../kernel/world/view-world.ts';
+import type { NodeState, World } from '../../kernel/world/world.ts';
 import type { Move, Moves } from './moves.ts';
 import { ValueMap, type Values } from './values.ts';
 

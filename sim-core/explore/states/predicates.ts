@@ -1,7 +1,7 @@
-/** Evaluation of predicate claims (`checkers/predicate.ts`) in the states of a search. */
+/** Evaluation of predicate claims (`checkers/claims/predicate.ts`) in the states of a search. */
 import type { Json } from '../../base/json.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import type { ChangeTest, PredicateResult, StateTest } from '../../checkers/predicate.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import type { ChangeTest, PredicateResult, StateTest } from '../../checkers/claims/predicate.ts';
 import type { MessageView, NodeView, SystemView } from '../../trace/event.ts';
 import { newRow, getValue, type Row } from './rows.ts';
 import type { StateSpace } from './space.ts';

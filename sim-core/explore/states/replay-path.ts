@@ -6,16 +6,16 @@
  */
 import { assert } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
-import { createMonitors, type Claim, type Verdict } from '../../checkers/claim.ts';
-import { readDecisions } from '../../kernel/decisions.ts';
-import { closeOperations } from '../../kernel/emit.ts';
-import type { QueueEntry } from '../../kernel/event-queue.ts';
-import type { ScheduledChoice } from '../../kernel/scheduler.ts';
-import { getActionName, type PendingAction } from '../../kernel/perform.ts';
-import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
-import type { World } from '../../kernel/world.ts';
+import { createMonitors, type Claim, type Verdict } from '../../checkers/claims/claim.ts';
+import { readDecisions } from '../../kernel/world/decisions.ts';
+import { closeOperations } from '../../kernel/world/emit.ts';
+import type { QueueEntry } from '../../kernel/schedule/event-queue.ts';
+import type { ScheduledChoice } from '../../kernel/schedule/scheduler.ts';
+import { getActionName, type PendingAction } from '../../kernel/world/perform.ts';
+import { standardStepper, type Stepper } from '../../kernel/parts/stepper.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { isPlainStart } from '../../run/steps.ts';
+import { isPlainStart } from '../../spec/steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { identifyAction, type Move } from './moves.ts';
 import { toAction, executeAction, createUntimedWorld } from './untimed-world.ts';

@@ -1,7 +1,7 @@
 /** Paths to the states of a search, which stores only each state's parent and its move's index. */
 import { assert } from '../../base/assert.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { PathResolver } from './findings.ts';
 import type { Move } from './moves.ts';

@@ -2,12 +2,12 @@
  * A script fails after 1,000 waits (`authoring/runtime/script.ts`). A search reaches that limit in
  * any loop, if need be by starving a timer. It is the protocol's bug only if a seed reaches it too.
  */
-import { readFact } from '../../checkers/stated.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import { readFact } from '../../checkers/claims/stated.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import type { DerivedModel, Gap } from '../../lesson/derived-model.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { FoundRun } from './findings.ts';

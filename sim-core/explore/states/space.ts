@@ -10,11 +10,11 @@
  * machine. A step that involves several nodes is split into such steps (`split-steps.ts`).
  */
 import { outOfRange } from '../../base/checked.ts';
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import { liftFaultLimits, type LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import type { Limits } from '../limits.ts';
+import type { Limits } from './limits.ts';
 import { Accounts, FREE, USED_UP } from './accounts.ts';
 import { Constraints } from './constraints.ts';
 import { Memories } from './memories.ts';

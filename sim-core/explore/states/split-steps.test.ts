@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { holds, violated } from '../../checkers/claim.ts';
-import { defineMachine, fact, send, update } from '../../kernel/machine.ts';
-import { defineNode, definePart } from '../../kernel/part.ts';
+import { holds, violated } from '../../checkers/claims/claim.ts';
+import { defineMachine, fact, send, update } from '../../kernel/parts/machine.ts';
+import { defineNode, definePart } from '../../kernel/parts/part.ts';
 import { runCluster } from '../../run/run.ts';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import { searchBothWays } from '../../testing/reference-search.ts';
-import { searchAll } from './search.ts';
+import { searchAll } from '../exhaustive/search.ts';
 
 /** Each sender sends two letters to C. It reports a broken connection and then sends one more. */
 function letters(senders, more = {}) {

@@ -15,8 +15,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
-import { listPatternKinds } from '../../kernel/pattern.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
+import { listPatternKinds } from '../../kernel/events/pattern.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
 import { getDescriptor } from '../../trace/faults/descriptors.ts';

@@ -7,14 +7,14 @@
  */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
-import { getFields } from '../../base/fields.ts';
-import type { Range } from '../../base/integers.ts';
-import { DRAWN } from '../../kernel/effects.ts';
-import { exceededBound } from '../../kernel/emit.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
-import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import type { PendingAction } from '../../kernel/perform.ts';
+import { getFields } from '../../base/text/fields.ts';
+import type { Range } from '../../base/random/integers.ts';
+import { DRAWN } from '../../kernel/parts/effects.ts';
+import { exceededBound } from '../../kernel/world/emit.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
+import { listLinks, listInFlight, type Flight } from '../../kernel/world/links.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import type { PendingAction } from '../../kernel/world/perform.ts';
 import {
   isEnvironmentAction,
   isStillSaved,
@@ -22,8 +22,13 @@ import {
 } from '../../kernel/saved/environment.ts';
 import { clearLinks, loadMessage } from '../../kernel/saved/message.ts';
 import { getOwner, loadConnections, loadNode, type Entry } from '../../kernel/saved/node.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
-import { BOUNDS, type LinkInputType, type NodeState, type World } from '../../kernel/world.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
+import {
+  BOUNDS,
+  type LinkInputType,
+  type NodeState,
+  type World,
+} from '../../kernel/world/world.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { findAlternatives, type DecisionResult } from './alternatives.ts';
 import { getDuration, identifyAction, type Move, type Moves } from './moves.ts';

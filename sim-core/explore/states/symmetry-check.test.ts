@@ -1,9 +1,9 @@
 /** A `symmetric` declaration is verified, and a wrong one does not change the result. */
 import { expect, test } from 'vitest';
-import { holds, violated } from '../../checkers/claim.ts';
-import { defineMachine, fact, reply, send, update, when } from '../../kernel/machine.ts';
-import { defineNode, definePart } from '../../kernel/part.ts';
-import { searchAll } from './search.ts';
+import { holds, violated } from '../../checkers/claims/claim.ts';
+import { defineMachine, fact, reply, send, update, when } from '../../kernel/parts/machine.ts';
+import { defineNode, definePart } from '../../kernel/parts/part.ts';
+import { searchAll } from '../exhaustive/search.ts';
 
 const NAMES = ['S1', 'S2', 'S3'];
 const machineSetup = defineMachine()('ask');

@@ -19,7 +19,7 @@
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
 import type { Json } from '../../base/json.ts';
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import { varyMove } from './alternatives.ts';
 import { describeAsymmetry, describeMove } from './describe-asymmetry.ts';
 import { isModelCheckable } from './findings.ts';

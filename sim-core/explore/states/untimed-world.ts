@@ -1,23 +1,23 @@
 /** Untimed world for the model checker: the real kernel, but no time passes. */
-import type { Choices } from '../../base/choices.ts';
-import { keyedRng } from '../../base/rng.ts';
-import { restoreConnection } from '../../kernel/connections.ts';
-import { giveDecisions, type SearchDecisions } from '../../kernel/decisions.ts';
-import { getLink } from '../../kernel/links.ts';
-import type { ChosenOutcome } from '../../kernel/scheduler.ts';
-import { deliverLinkInput } from '../../kernel/inbox.ts';
-import { runWokenThreads } from '../../kernel/reactor.ts';
-import type { LinkInputType, NodeState } from '../../kernel/world.ts';
+import type { Choices } from '../../base/random/choices.ts';
+import { keyedRng } from '../../base/random/rng.ts';
+import { restoreConnection } from '../../kernel/world/connections.ts';
+import { giveDecisions, type SearchDecisions } from '../../kernel/world/decisions.ts';
+import { getLink } from '../../kernel/world/links.ts';
+import type { ChosenOutcome } from '../../kernel/schedule/scheduler.ts';
+import { deliverLinkInput } from '../../kernel/world/inbox.ts';
+import { runWokenThreads } from '../../kernel/world/reactor.ts';
+import type { LinkInputType, NodeState } from '../../kernel/world/world.ts';
 import {
   finishAction,
   perform,
   performWithOutcome,
   type PendingAction,
-} from '../../kernel/perform.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+} from '../../kernel/world/perform.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import { newWorld } from '../../kernel/run-world.ts';
-import type { Stepper } from '../../kernel/stepper.ts';
-import { BOUNDS, type Bounds, type World, type WorldSpec } from '../../kernel/world.ts';
+import type { Stepper } from '../../kernel/parts/stepper.ts';
+import { BOUNDS, type Bounds, type World, type WorldSpec } from '../../kernel/world/world.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
 

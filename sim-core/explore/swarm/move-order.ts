@@ -4,7 +4,7 @@
  * weight, which is a power of two. The weights change at a few random steps of a run, like the
  * priorities in PCT (Burckhardt et al., ASPLOS 2010).
  */
-import { uniformBelow } from '../../base/integers.ts';
+import { uniformBelow } from '../../base/random/integers.ts';
 import { mix32 } from '../states/values.ts';
 import type { MoveTraits } from './move-traits.ts';
 import type { PathMove } from './path.ts';

@@ -1,6 +1,6 @@
 /** Traits of a move: what a swarm needs to know to allow it, to weight it and to find it again. */
 import { canonical } from '../../base/json.ts';
-import { getActionName } from '../../kernel/perform.ts';
+import { getActionName } from '../../kernel/world/perform.ts';
 import {
   FAULT_BUDGETS,
   getMaxTimeouts,

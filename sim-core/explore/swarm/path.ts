@@ -3,9 +3,9 @@
  * It offers only the moves that the search's plan allows, and checks the claims in its last state.
  */
 import { assert } from '../../base/assert.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import { matchNames, type NameTest } from '../../kernel/match-names.ts';
-import type { Stepper } from '../../kernel/stepper.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import { matchNames, type NameTest } from '../../kernel/schedule/match-names.ts';
+import type { Stepper } from '../../kernel/parts/stepper.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { SearchPlan } from '../../reports/swarm.ts';
 import { Findings } from '../states/findings.ts';

@@ -1,6 +1,6 @@
 /** Search plans. A plan depends only on the model, the swarm's seed and the search's number. */
-import { uniformBelow } from '../../base/integers.ts';
-import { keyedRng } from '../../base/rng.ts';
+import { uniformBelow } from '../../base/random/integers.ts';
+import { keyedRng } from '../../base/random/rng.ts';
 import { FAULT_BUDGETS, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { SearchPlan, SwarmOptions } from '../../reports/swarm.ts';

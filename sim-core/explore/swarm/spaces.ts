@@ -3,9 +3,9 @@
  * upper limits as its budgets. A search applies its own budgets and cut links by skipping moves, so
  * a state in which it skips every move is not terminal.
  */
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { getLimits } from '../limits.ts';
+import { getLimits } from '../states/limits.ts';
 import { isModelCheckable } from '../states/findings.ts';
 import type { Move } from '../states/moves.ts';
 import type { Row } from '../states/rows.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody } from '../../testing/authoring/user-protocol.ts';
 import { MEGABYTE } from '../../reports/search.ts';
 import {
   addSwarmTallies,

@@ -7,8 +7,8 @@
  * dropped and the current search starts again. The limit ends a search only if the search reaches
  * it alone, so no result depends on the searches that a worker ran before.
  */
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { isMessage } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type {
@@ -21,7 +21,7 @@ import type {
 import type { ClaimStatus } from '../states/findings.ts';
 import { NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
-import { validateModel } from '../states/validate-model.ts';
+import { validateModel } from '../exhaustive/validate-model.ts';
 import { getSwarmLimits, type SwarmLimits } from './limits.ts';
 import { MoveOrder } from './move-order.ts';
 import { SearchPath, type PathMove, type SwarmContext } from './path.ts';

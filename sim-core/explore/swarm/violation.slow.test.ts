@@ -1,7 +1,7 @@
 /** A deep search has no skew or drift, which matters only to a run that reads a clock. */
 import { expect, it } from 'vitest';
 import { isDue } from '../../testing/depth.ts';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 it.each([
   ['sim.drift(a, 0.05)', '1', 1],

@@ -1,17 +1,17 @@
 /** Confirmation of a counterexample in a real run, and its relation to the model's limits. */
-import { formatTimes } from '../../base/format.ts';
-import { matchNames } from '../../kernel/match-names.ts';
-import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import { formatTimes } from '../../base/text/format.ts';
+import { matchNames } from '../../kernel/schedule/match-names.ts';
+import type { ScheduledChoice } from '../../kernel/schedule/scheduler.ts';
 import { isMessage, type Budgets, type FaultBudget } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import { replayPath } from '../states/replay-path.ts';
 import { needsScriptLimit } from '../states/script-limit.ts';
 import { checkReadings } from '../timed/readings.ts';
 import { getAllowance, isFaultBudget } from './move-traits.ts';
 import type { PathMove, SwarmContext } from './path.ts';
-import { describeDisabledMessages } from '../../lesson/describe-budgets.ts';
+import { describeDisabledMessages } from '../../lesson/words/describe-budgets.ts';
 
 /** Returns the steps of these moves, or null if the claim has no violation or error in time. */
 export function confirmViolation(

@@ -2,13 +2,13 @@
  * Runs whose declared faults are aimed. A deep bug often needs a fault to hit a leader, and the
  * next one to hit its successor just as the first ends. Independent draws almost never give that.
  */
-import { uniformBetween, type Range } from '../../base/integers.ts';
+import { uniformBetween, type Range } from '../../base/random/integers.ts';
 import type { Micros } from '../../base/time.ts';
-import { nameDraw } from '../../kernel/chosen-draws.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
+import { nameDraw } from '../../kernel/schedule/chosen-draws.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
 import type { FaultWindow } from '../../lesson/derived-model.ts';
 import { MAX_DRAW, toDraw } from '../../run/timed/play.ts';
-import type { Dice } from '../guided/dice.ts';
+import type { Dice } from '../states/dice.ts';
 import { drawUniformly } from './styles.ts';
 
 interface PlannedFault {

@@ -1,9 +1,9 @@
 /** The behaviour of a timed run, without its times: features for coverage, and two signatures. */
-import { isObject } from '../../base/fields.ts';
+import { isObject } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
-import type { NodeView, SystemView } from '../../kernel/system-view.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
+import type { NodeView, SystemView } from '../../kernel/events/system-view.ts';
 import { hash64, mix32 } from '../states/values.ts';
 
 const OUTPUTS = new Set<TraceEvent['kind']>(['send', 'timerSet', 'end', 'crash', 'lose']);

@@ -1,10 +1,10 @@
 /** Faults that a budget of `sim.explore` allows, and that no draw of a timed run gives. */
-import type { TraceEvent } from '../../kernel/event.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
 import { NO_FAULTS } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { PlayedRun } from '../../run/timed/play.ts';
 import type { Intervention } from '../../spec/spec.ts';
-import type { Dice } from '../guided/dice.ts';
+import type { Dice } from '../states/dice.ts';
 
 /** Returns one such fault for this run, or null if there is none. */
 export function drawBudgetedFault(

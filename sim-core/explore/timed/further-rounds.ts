@@ -1,10 +1,10 @@
 /** The rounds of a heartbeat that a counterexample leaves out before a long timer fires. */
 import type { Micros } from '../../base/time.ts';
-import type { Step } from '../../kernel/interventions.ts';
-import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
-import type { World } from '../../kernel/world.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
+import { standardStepper, type Stepper } from '../../kernel/parts/stepper.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { extractSteps } from '../../run/extract-steps.ts';
+import { extractSteps } from '../../run/steps/extract-steps.ts';
 import { Repetition } from '../../run/open-end/repetition.ts';
 import { getExceededBound, runCluster } from '../../run/run.ts';
 import type { TraceEvent } from '../../trace/event.ts';

@@ -1,12 +1,17 @@
 /** Protocols that read a clock, through every search. */
 import { describe, expect, it } from 'vitest';
 import { runJob } from '../../jobs/execute.ts';
-import { findTiming } from '../../run/example.ts';
-import { findSteps } from '../../run/steps.ts';
-import { countFromReply, countFromRequest } from '../../testing/leases.ts';
-import { storeInObject, expireByTimers } from '../../testing/leases.ts';
-import { getVerdict, listEvents, loadBody, replayLink } from '../../testing/user-protocol.ts';
-import { toLink } from '../../testing/user-protocol.ts';
+import { findTiming } from '../../run/steps/example.ts';
+import { findSteps } from '../../spec/steps.ts';
+import { countFromReply, countFromRequest } from '../../testing/authoring/leases.ts';
+import { storeInObject, expireByTimers } from '../../testing/authoring/leases.ts';
+import {
+  getVerdict,
+  listEvents,
+  loadBody,
+  replayLink,
+} from '../../testing/authoring/user-protocol.ts';
+import { toLink } from '../../testing/authoring/user-protocol.ts';
 
 const CLAIM = 'one-holder';
 

@@ -6,8 +6,8 @@
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel, LimitsMet } from '../../lesson/derived-model.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
-import type { TimedSteps } from '../../run/timed/example.ts';
-import { Dice } from '../guided/dice.ts';
+import type { TimedSteps } from '../../run/steps/timed-example.ts';
+import { Dice } from '../states/dice.ts';
 import { TimedSearch } from './search.ts';
 import { TOO_MANY_ZONES, type ZoneFinding } from './zone-findings.ts';
 import { searchZones, type ZoneOptions } from './zone-search.ts';

@@ -2,12 +2,12 @@
  * The test of a counterexample's clock readings. A search has no time, so its nodes may read values
  * that no real run gives them. A violation that depends on a reading needs a timed run.
  */
-import type { Claim } from '../../checkers/claim.ts';
-import type { Step, Steps } from '../../kernel/interventions.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import type { Step, Steps } from '../../kernel/schedule/interventions.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { withSteps } from '../../run/steps.ts';
+import { withSteps } from '../../spec/steps.ts';
 import { dependsOnClock } from '../../run/timed/clock-dependence.ts';
-import { toTimedSteps, type TimedSteps } from '../../run/timed/example.ts';
+import { toTimedSteps, type TimedSteps } from '../../run/steps/timed-example.ts';
 import { toBareSpec } from '../../run/timed/play.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 

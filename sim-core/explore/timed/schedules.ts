@@ -1,5 +1,5 @@
 /** The waits of the model checker's states, and the times at which they can be due. */
-import { exactly, type Range } from '../../base/integers.ts';
+import { exactly, type Range } from '../../base/random/integers.ts';
 import type { DeclaredTimes } from '../../lesson/derived-model.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
 import { getValue, type Row } from '../states/rows.ts';

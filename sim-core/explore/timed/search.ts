@@ -10,18 +10,18 @@
  *
  * Bisection finds narrow windows, such as a request that arrives just as a lease expires.
  */
-import type { Claim, Verdict } from '../../checkers/claim.ts';
-import { nameDraw } from '../../kernel/chosen-draws.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
-import type { World } from '../../kernel/world.ts';
+import type { Claim, Verdict } from '../../checkers/claims/claim.ts';
+import { nameDraw } from '../../kernel/schedule/chosen-draws.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { TimedRun } from '../../lesson/timed-run.ts';
-import { toTimedSteps, type TimedSteps } from '../../run/timed/example.ts';
+import { toTimedSteps, type TimedSteps } from '../../run/steps/timed-example.ts';
 import { MAX_DRAW, playTimed, type DrawChooser, type PlayedRun } from '../../run/timed/play.ts';
 import type { Intervention } from '../../spec/spec.ts';
-import type { Dice } from '../guided/dice.ts';
+import type { Dice } from '../states/dice.ts';
 import { canAim, FaultPlan } from './aimed-faults.ts';
 import { Behaviour } from './behaviour.ts';
 import { drawBudgetedFault } from './budgeted-faults.ts';

@@ -4,8 +4,8 @@
  * violation forward. At last, the draws that do not matter return to the seed.
  */
 import { proposeRemovals } from '../../base/delta-debugging.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { TimedRun } from '../../lesson/timed-run.ts';
 import { findLastEvent, MAX_DRAW, playTimed, toTimedRun } from '../../run/timed/play.ts';

@@ -1,7 +1,7 @@
 /** Violations that need a long timer to fire beside a heartbeat. */
 import { expect, it } from 'vitest';
 import { isDue } from '../../testing/depth.ts';
-import { loadBody } from '../../testing/user-protocol.ts';
+import { loadBody } from '../../testing/authoring/user-protocol.ts';
 
 /** The shard aborts unless a commit arrives in time. `beat` is the type of the heartbeat. */
 const commit = (fault, { beat = "'ping'", timeout = 5000, more = '' } = {}) => `

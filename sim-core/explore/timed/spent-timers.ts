@@ -3,14 +3,14 @@
  * model lets a long timer fire, although the next heartbeat would have come first. Such a
  * counterexample stands if the heartbeat's further rounds make no difference to it.
  */
-import { getFields } from '../../base/fields.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import type { Step } from '../../kernel/interventions.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import { getFields } from '../../base/text/fields.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
-import { isPlainStart } from '../../run/steps.ts';
+import { isPlainStart } from '../../spec/steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { listFurtherRounds, listLongTimers } from './further-rounds.ts';
 import type { FurtherRounds, LongFiring } from './further-rounds.ts';

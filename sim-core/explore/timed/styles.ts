@@ -2,9 +2,9 @@
  * Styles of timed runs. A bug of timing usually needs several delays at the same end of their
  * ranges, which uniform draws almost never give. A style treats all draws of one kind alike.
  */
-import { nameDraw } from '../../kernel/chosen-draws.ts';
+import { nameDraw } from '../../kernel/schedule/chosen-draws.ts';
 import { MAX_DRAW, type DrawChooser } from '../../run/timed/play.ts';
-import type { Dice } from '../guided/dice.ts';
+import type { Dice } from '../states/dice.ts';
 
 type Bias = 'uniform' | 'low' | 'high' | 'ends' | 'sometimes low';
 

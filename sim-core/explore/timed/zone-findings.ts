@@ -1,7 +1,7 @@
 /** What a search with zones can have against a proof that relies on long timers. */
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import type { DerivedModel, Gap } from '../../lesson/derived-model.ts';
-import { toTimedSteps, type TimedSteps } from '../../run/timed/example.ts';
+import { toTimedSteps, type TimedSteps } from '../../run/steps/timed-example.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 
 /** A violation, or the reason why the claim is not checked. */

@@ -1,8 +1,8 @@
 /** A proof may rest on the search with zones, so it must reach every state that a seed reaches. */
 import { expect, it, vi } from 'vitest';
 import { chooseShare } from '../../testing/depth.ts';
-import { importBody } from '../../testing/user-protocol.ts';
-import { Dice } from '../guided/dice.ts';
+import { importBody } from '../../testing/authoring/user-protocol.ts';
+import { Dice } from '../states/dice.ts';
 import { searchZones } from './zone-search.ts';
 
 /** Three nodes that log each input, and react to it with random messages and timers. */

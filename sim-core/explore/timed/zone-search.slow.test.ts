@@ -1,7 +1,7 @@
 /** Proofs that rely on a long timer which is too short only in rare runs. */
 import { expect, it } from 'vitest';
-import { grantUntilTimer } from '../../testing/leases.ts';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { grantUntilTimer } from '../../testing/authoring/leases.ts';
+import { getVerdict, loadBody } from '../../testing/authoring/user-protocol.ts';
 import { TOO_MANY_ZONES } from './zone-findings.ts';
 import { searchZones } from './zone-search.ts';
 

@@ -8,13 +8,13 @@
  */
 import { compareCosts, Heap } from '../../base/heap.ts';
 import { getItem } from '../../base/checked.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
+import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { getLimits } from '../limits.ts';
+import { getLimits } from '../states/limits.ts';
 import { CallIds } from '../states/call-ids.ts';
 import { Findings, isModelCheckable, type PathResolver } from '../states/findings.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';

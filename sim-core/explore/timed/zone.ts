@@ -3,7 +3,7 @@
  * differences (Berthomieu and Menasche, 1983). Variable 0 is the present, and wait n is variable
  * n + 1. Every bound is as tight as the others allow, except after `widen`.
  */
-import type { Range } from '../../base/integers.ts';
+import type { Range } from '../../base/random/integers.ts';
 
 export const NOW = 0;
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../base/json.ts';
-import { checkLinearizability } from '../../checkers/linearizability.ts';
+import { checkLinearizability } from '../../checkers/linearizability/linearizability.ts';
 import { DEFAULT_BUDGET } from '../../checkers/search/problem.ts';
 import { parseHistory } from './history-file.ts';
 

@@ -2,8 +2,8 @@
  * File layouts shared by histories and recordings: one object with a list of `events`, JSON Lines,
  * or a bare list. The last two may start with a header that has the object's other fields.
  */
-import { isObject, type Fields } from '../../base/fields.ts';
-import { readJsonLog, type JsonText, type LogSyntax } from '../../base/json-text.ts';
+import { isObject, type Fields } from '../../base/text/fields.ts';
+import { readJsonLog, type JsonText, type LogSyntax } from '../../base/text/json-text.ts';
 import type { Json } from '../../base/json.ts';
 import { err, ok, withLine, type Result } from '../../base/result.ts';
 

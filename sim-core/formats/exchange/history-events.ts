@@ -4,10 +4,10 @@
  * client continues as a new process.
  */
 import { canonical, type Json } from '../../base/json.ts';
-import { suggest } from '../../base/nearest.ts';
-import { quoted } from '../../base/quoted.ts';
+import { suggest } from '../../base/text/nearest.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { ok, type Result } from '../../base/result.ts';
-import type { HistoryOperation } from '../../checkers/history.ts';
+import type { HistoryOperation } from '../../checkers/histories/history.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import {
   hasKind,
@@ -24,10 +24,10 @@ import {
   describeUnknownField,
   findMisspeltField,
   type Fields,
-} from '../../base/fields.ts';
+} from '../../base/text/fields.ts';
 import { integerToText } from './event-file.ts';
 import { describePosition, refuseEvent, type FindLine } from './event-position.ts';
-import type { Notices } from './recording/notices.ts';
+import type { Notices } from './notices.ts';
 import { parseTimestamp, TIMESTAMP_DESCRIPTION } from './timestamp.ts';
 
 /**

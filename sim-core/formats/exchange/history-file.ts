@@ -3,12 +3,12 @@
  * `docs/reference/history-format.md`. An invalid file is rejected as a whole, with the position of
  * its first error.
  */
-import { count } from '../../base/format.ts';
+import { count } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
-import { suggest } from '../../base/nearest.ts';
-import { quoted } from '../../base/quoted.ts';
+import { suggest } from '../../base/text/nearest.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { ok, err, type Result } from '../../base/result.ts';
-import type { HistoryOperation } from '../../checkers/history.ts';
+import type { HistoryOperation } from '../../checkers/histories/history.ts';
 import { MODELS, type AnyModel } from '../../checkers/models/all.ts';
 import { isList } from '../../checkers/models/model.ts';
 import {
@@ -18,10 +18,10 @@ import {
   describeUnknownField,
   findMisspeltField,
   type Fields,
-} from '../../base/fields.ts';
+} from '../../base/text/fields.ts';
 import { readEventFile, type FileLayout } from './event-file.ts';
 import { collectOperations } from './history-events.ts';
-import { Notices } from './recording/notices.ts';
+import { Notices } from './notices.ts';
 
 export const FORMAT = 'lightcone-history';
 export const VERSION = 1;

@@ -5,9 +5,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../../checkers/history.ts';
+import type { HistoryOperation } from '../../checkers/histories/history.ts';
 import { MODELS } from '../../checkers/models/all.ts';
-import { anyHistory, SMALL } from '../../testing/any-history.ts';
+import { anyHistory, SMALL } from '../../testing/histories/any-history.ts';
 import { parseHistory } from './history-file.ts';
 
 type Event = { readonly [field: string]: Json };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { register } from '../../checkers/models/register.ts';
 import { parseHistory } from './history-file.ts';
 import { describeUnknownError, explainUnexercised, hasUnknownError } from './history-warnings.ts';

@@ -3,13 +3,13 @@
  * knows its error, so a misspelt error name can hide a violation, and a timeout logged as `fail`
  * can invent one. A history without results is linearizable but proves nothing.
  */
-import { nearest } from '../../base/nearest.ts';
+import { nearest } from '../../base/text/nearest.ts';
 import { getItem } from '../../base/checked.ts';
-import { count } from '../../base/format.ts';
+import { count } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
-import { quoted } from '../../base/quoted.ts';
-import type { HistoryOperation } from '../../checkers/history.ts';
-import { getInitialState } from '../../checkers/linearizability.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import type { HistoryOperation } from '../../checkers/histories/history.ts';
+import { getInitialState } from '../../checkers/linearizability/linearizability.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import type { HistoryFile } from './history-file.ts';
 

@@ -1,7 +1,7 @@
 /** Reading and checking histories of the maximum size. `npm run bench -- checkers` times them. */
 import { describe, expect, it } from 'vitest';
 import { isDue } from '../../testing/depth.ts';
-import { JUDGE_LARGE } from '../../testing/large-histories.ts';
+import { JUDGE_LARGE } from '../../testing/histories/large-histories.ts';
 import { MAX_EVENTS } from './history-file.ts';
 
 describe('a history with the maximum number of events', () => {

@@ -1,9 +1,9 @@
 /** History writer. Exports the operations of a run for `judge` or for other tools. */
 import type { Json } from '../../base/json.ts';
 import { address } from '../../base/names.ts';
-import type { HistoryModel } from '../../checkers/claim.ts';
+import type { HistoryModel } from '../../checkers/claims/claim.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { FORMAT, VERSION } from './history-file.ts';
 
 /**

@@ -3,7 +3,7 @@
  * because they move single events and would change a span's duration.
  */
 import { assert } from '../../base/assert.ts';
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import { annotateTrace, buildTrace } from '../exchange/recording/build-trace.ts';
 import { MAX_NAME_LENGTH } from '../exchange/recording/kinds.ts';

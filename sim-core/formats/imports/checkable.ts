@@ -1,6 +1,6 @@
 /** The input of a checker, with the doubts about how its file was read. */
 import type { Json } from '../../base/json.ts';
-import type { Assumption } from '../../checkers/assumptions.ts';
+import type { Assumption } from '../../checkers/claims/assumptions.ts';
 import type { Level } from '../../checkers/transactions/levels.ts';
 import type { Warning, Workload, WorkloadOperation } from '../../checkers/workloads/workload.ts';
 import type { HistoryFile, HistoryOrigin } from '../exchange/history-file.ts';

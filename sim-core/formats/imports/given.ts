@@ -1,5 +1,5 @@
 /** Files and options as the terminal and the library receive them. */
-import { isObject } from '../../base/fields.ts';
+import { isObject } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { ImportOptions, InputFile } from './source.ts';
 

@@ -6,10 +6,10 @@
  * reads each entry separately. The slower parser runs only to locate an error.
  */
 import { visit } from 'jsonc-parser';
-import type { Fields } from '../../base/fields.ts';
-import { MAX_DEPTH } from '../../base/json-text.ts';
+import type { Fields } from '../../base/text/fields.ts';
+import { MAX_DEPTH } from '../../base/text/json-text.ts';
 import type { Json } from '../../base/json.ts';
-import { quoted } from '../../base/quoted.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { ok, ProblemError, type Result } from '../../base/result.ts';
 import type { TextFile } from './source.ts';
 

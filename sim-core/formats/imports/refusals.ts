@@ -1,5 +1,5 @@
 /** Files that Lightcone recognises and does not draw. Each message says what to do instead. */
-import { EMPTY_FILE_ERROR } from '../../base/file-text.ts';
+import { EMPTY_FILE_ERROR } from '../../base/text/file-text.ts';
 import { EMPTY_LIST } from '../exchange/history-file.ts';
 
 const RECORDING_FORMAT = 'reference/recording-format';

@@ -1,5 +1,5 @@
 /** Renumbering of references to events, after the events were sorted or some were left out. */
-import type { CycleEdge, EvidenceOrder } from '../../checkers/evidence.ts';
+import type { CycleEdge, EvidenceOrder } from '../../checkers/claims/evidence.ts';
 import type { RecordedVerdict } from '../exchange/recording/recording.ts';
 import type { DraftEvent } from './draft.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { Result } from '../../base/result.ts';
-import type { Assumption } from '../../checkers/assumptions.ts';
+import type { Assumption } from '../../checkers/claims/assumptions.ts';
 import type { InitialStates } from '../exchange/history-file.ts';
 import type { Draft } from './draft.ts';
 import type { Checkable, PublishedVerdicts } from './checkable.ts';

@@ -3,7 +3,7 @@
  * operation or a message that overlaps the stretch is kept whole, so no duration changes. The
  * verdicts still cover the whole file.
  */
-import { countLarge, formatNumber } from '../../base/format.ts';
+import { countLarge, formatNumber } from '../../base/text/format.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import { formatTime, seconds } from '../../base/time.ts';
 import { MAX_DURATION, MAX_EVENTS } from '../exchange/recording/recording.ts';

@@ -1,7 +1,7 @@
 /** Reading of input files: size limits and gzip. */
 import { Gunzip } from 'fflate';
 import { ok, err, type Result } from '../../base/result.ts';
-import { concatenate } from '../../base/bytes.ts';
+import { concatenate } from '../../base/text/bytes.ts';
 import { INPUT_TOO_LARGE, MAX_INPUT_BYTES } from './limits.ts';
 import type { InputFile, ReportProgress } from './source.ts';
 

@@ -7,12 +7,19 @@
  * included or explicitly omitted.
  */
 import { cacheCanonical, toMultiset, type LooseJson } from '../../base/json.ts';
-import { RANDOM_COUNTER } from '../decisions.ts';
-import type { PendingAction } from '../perform.ts';
-import { RANDOM } from '../part.ts';
-import { readHistory, readState, type MachineState } from '../stepper.ts';
-import type { ThreadCall } from '../thread-calls.ts';
-import type { Mail, NodeState, PartState, SuspendedStep, ThreadState, World } from '../world.ts';
+import { RANDOM_COUNTER } from '../world/decisions.ts';
+import type { PendingAction } from '../world/perform.ts';
+import { RANDOM } from '../parts/part.ts';
+import { readHistory, readState, type MachineState } from '../parts/stepper.ts';
+import type { ThreadCall } from '../world/thread-calls.ts';
+import type {
+  Mail,
+  NodeState,
+  PartState,
+  SuspendedStep,
+  ThreadState,
+  World,
+} from '../world/world.ts';
 import { listConnectedPeers, listAllParts, type Entry } from './node.ts';
 
 type Description<T> = { readonly [Field in keyof T]: LooseJson };

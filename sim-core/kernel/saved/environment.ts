@@ -5,11 +5,16 @@
  */
 import { toMultiset, type LooseJson } from '../../base/json.ts';
 import type { Partition } from '../../network/partitions.ts';
-import { listConnections, isCrashed, restoreConnection } from '../connections.ts';
-import { listLinks, type BlockedSender, type ConnectionState, type LinkState } from '../links.ts';
-import type { PendingAction } from '../perform.ts';
-import type { FaultSchedule } from '../fault-schedule.ts';
-import type { World } from '../world.ts';
+import { listConnections, isCrashed, restoreConnection } from '../world/connections.ts';
+import {
+  listLinks,
+  type BlockedSender,
+  type ConnectionState,
+  type LinkState,
+} from '../world/links.ts';
+import type { PendingAction } from '../world/perform.ts';
+import type { FaultSchedule } from '../world/fault-schedule.ts';
+import type { World } from '../world/world.ts';
 import type { Entry } from './node.ts';
 
 export interface SavedEnvironment {

@@ -3,8 +3,8 @@
  * times.
  */
 import type { LooseJson } from '../../base/json.ts';
-import { appendFlight, listLinks, type Flight } from '../links.ts';
-import type { World } from '../world.ts';
+import { appendFlight, listLinks, type Flight } from '../world/links.ts';
+import type { World } from '../world/world.ts';
 
 /** Two messages with the same description have the same effect on arrival. */
 export function describeMessage(flight: Flight): LooseJson {

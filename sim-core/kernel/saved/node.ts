@@ -2,12 +2,12 @@
  * Node snapshots that can be restored into the same world. All mutable kernel objects are copied
  * generically, field by field. Machine states, disk images and mail are immutable and are shared.
  */
-import type { QueueEntry } from '../event-queue.ts';
-import { restoreConnection } from '../connections.ts';
-import { listLinks, getLink } from '../links.ts';
-import type { PendingAction } from '../perform.ts';
-import { armedTimers, type TimerSlot } from '../timers.ts';
-import type { NodeState, PartState, ThreadState, World } from '../world.ts';
+import type { QueueEntry } from '../schedule/event-queue.ts';
+import { restoreConnection } from '../world/connections.ts';
+import { listLinks, getLink } from '../world/links.ts';
+import type { PendingAction } from '../world/perform.ts';
+import { armedTimers, type TimerSlot } from '../world/timers.ts';
+import type { NodeState, PartState, ThreadState, World } from '../world/world.ts';
 
 export type Entry = QueueEntry<PendingAction>;
 

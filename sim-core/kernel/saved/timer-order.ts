@@ -7,9 +7,9 @@
  * write within the step can delay the rest of it, so a timer never precedes one from before it.
  */
 import { toMultiset, type LooseJson } from '../../base/json.ts';
-import { listRacingStates } from '../stepper.ts';
-import { armedTimers, type TimerSlot } from '../timers.ts';
-import type { NodeState, PartState, World } from '../world.ts';
+import { listRacingStates } from '../parts/stepper.ts';
+import { armedTimers, type TimerSlot } from '../world/timers.ts';
+import type { NodeState, PartState, World } from '../world/world.ts';
 import { describeNode } from './describe-node.ts';
 import type { Entry } from './node.ts';
 

@@ -2,8 +2,8 @@
  * Test node for `reads`. It gets the wall clock on `ask`, the monotonic clock on `measure`, a
  * random number on `toss`, and nothing on `read`.
  */
-import { defineMachine, update } from '../machine.ts';
-import { RANDOM, defineNode, definePart, type NodeSpec } from '../part.ts';
+import { defineMachine, update } from '../parts/machine.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec } from '../parts/part.ts';
 
 type AlmanacContext = { readonly clock: number; readonly steady: number; readonly random: number };
 

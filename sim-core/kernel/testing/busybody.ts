@@ -23,10 +23,10 @@ import {
   setTimer,
   update,
   when,
-} from '../machine.ts';
-import type { Payload } from '../effects.ts';
-import { RANDOM, defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
-import type { Input } from '../stepper.ts';
+} from '../parts/machine.ts';
+import type { Payload } from '../parts/effects.ts';
+import { RANDOM, defineNode, definePart, type NodeSpec, type PartInput } from '../parts/part.ts';
+import type { Input } from '../parts/stepper.ts';
 
 type Mouth = {
   readonly self: string;

@@ -3,8 +3,8 @@
  * replies and then persists (`boast`), or does not persist (`jot`).
  */
 import type { Json } from '../../base/json.ts';
-import { broadcast, defineMachine, fact, persist, reply, update } from '../machine.ts';
-import { defineNode, definePart, type NodeSpec, type PartInput } from '../part.ts';
+import { broadcast, defineMachine, fact, persist, reply, update } from '../parts/machine.ts';
+import { defineNode, definePart, type NodeSpec, type PartInput } from '../parts/part.ts';
 
 type Book = { readonly words: string; readonly count: number; readonly last: string };
 

@@ -2,8 +2,8 @@
  * Test node for instances. The `desk` part opens and closes keyed instances of the `guest` part. A
  * guest sets a timer, replies to `hello` and can close itself.
  */
-import { defineMachine, close, note, open, reply, update } from '../machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
+import { defineMachine, close, note, open, reply, update } from '../parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../parts/part.ts';
 
 type EmptyContext = Record<never, never>;
 

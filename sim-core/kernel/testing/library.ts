@@ -6,10 +6,10 @@
  *     idle --------------> waiting  --------------------------> idle
  *                          (blocking: awaits its reply or its timeout)
  */
-import { call, defineMachine, reply, send, update } from '../machine.ts';
-import type { Payload } from '../effects.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
-import type { Input } from '../stepper.ts';
+import { call, defineMachine, reply, send, update } from '../parts/machine.ts';
+import type { Payload } from '../parts/effects.ts';
+import { defineNode, definePart, type NodeSpec } from '../parts/part.ts';
+import type { Input } from '../parts/stepper.ts';
 
 type Library = { readonly asked: number };
 

@@ -2,8 +2,8 @@
  * Test nodes for service times and forwarding: a server (the mill) that takes 5 ms per request, and
  * a broker in front of it.
  */
-import { defineMachine, forward, reply, update } from '../machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
+import { defineMachine, forward, reply, update } from '../parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../parts/part.ts';
 
 type Mill = { readonly ground: number };
 

@@ -2,8 +2,8 @@
  * Test node with two threads. The `front` part passes each work item (a paper) to the `archive`
  * part, which returns it after a service time. `front` keeps handling inputs in the meantime.
  */
-import { call, defineMachine, update } from '../machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
+import { call, defineMachine, update } from '../parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../parts/part.ts';
 
 type Desk = { readonly done: string };
 

@@ -3,15 +3,15 @@
  * scripted fault, and `anyEditedWorld` adds user interventions.
  */
 import * as fc from 'fast-check';
-import { ratio } from '../../base/integers.ts';
-import { MAX_SEED } from '../../base/rng.ts';
+import { ratio } from '../../base/random/integers.ts';
+import { MAX_SEED } from '../../base/random/rng.ts';
 import type { Fault } from '../../network/faults.ts';
 import type { Rule, WhenFull } from '../../network/rules.ts';
 import { SWARM_KINDS } from '../../network/swarm.ts';
 import type { TinyWorld } from '../../testing/tiny.ts';
 import { anyNetwork } from '../../testing/gossip.ts';
-import type { Intervention, TimerName } from '../interventions.ts';
-import type { EffectBoundary, ScriptedFault } from '../script.ts';
+import type { Intervention, TimerName } from '../schedule/interventions.ts';
+import type { EffectBoundary, ScriptedFault } from '../schedule/script.ts';
 import { busybody } from './busybody.ts';
 
 const name = fc.constantFrom('A', 'B', 'C');

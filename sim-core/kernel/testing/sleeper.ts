@@ -6,8 +6,8 @@
  *        ^      sing          |
  *        +--------------------+        sing restarts the doze timer, in either state
  */
-import { defineMachine, clearTimer, note, setTimer, update } from '../machine.ts';
-import { defineNode, definePart, type NodeSpec, type TimerRange } from '../part.ts';
+import { defineMachine, clearTimer, note, setTimer, update } from '../parts/machine.ts';
+import { defineNode, definePart, type NodeSpec, type TimerRange } from '../parts/part.ts';
 
 type SleeperContext = { readonly rung: string };
 

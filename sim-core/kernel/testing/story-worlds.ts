@@ -1,6 +1,6 @@
 /** Test worlds for the kernel's stories, by name. */
-import { defineMachine } from '../machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
+import { defineMachine } from '../parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../parts/part.ts';
 import { almanac } from './almanac.ts';
 import { clerk } from './clerk.ts';
 import { hotel } from './hotel.ts';

@@ -14,14 +14,14 @@
  *
  * Other fault fields are written as JSON: `4 clockStep {"node":"S","by":500}`.
  */
-import { ratio, type Range } from '../../base/integers.ts';
+import { ratio, type Range } from '../../base/random/integers.ts';
 import type { Fault } from '../../network/faults.ts';
 import { runTiny } from '../../testing/tiny.ts';
-import { transcript } from '../../trace/transcript.ts';
-import type { Intervention, TimerName } from '../interventions.ts';
-import type { NodeSpec } from '../part.ts';
-import type { Pattern } from '../pattern.ts';
-import type { EffectBoundary, ScriptedFault, TriggeredFault } from '../script.ts';
+import { transcript } from '../../trace/words/transcript.ts';
+import type { Intervention, TimerName } from '../schedule/interventions.ts';
+import type { NodeSpec } from '../parts/part.ts';
+import type { Pattern } from '../events/pattern.ts';
+import type { EffectBoundary, ScriptedFault, TriggeredFault } from '../schedule/script.ts';
 import { createWorldNodes } from './story-worlds.ts';
 import { voice, type OutsideMessage } from './voice.ts';
 

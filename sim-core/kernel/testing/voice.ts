@@ -1,8 +1,8 @@
 /** External test node that sends a story's messages at the given times. */
 import type { Micros } from '../../base/time.ts';
-import { defineMachine, send } from '../machine.ts';
-import type { Payload } from '../effects.ts';
-import { defineNode, definePart, type NodeSpec } from '../part.ts';
+import { defineMachine, send } from '../parts/machine.ts';
+import type { Payload } from '../parts/effects.ts';
+import { defineNode, definePart, type NodeSpec } from '../parts/part.ts';
 
 export interface OutsideMessage {
   readonly at: Micros;

@@ -3,7 +3,7 @@
  * so the worker loads the others on demand. Each is also in its release's list.
  */
 import { ms } from '../../base/time.ts';
-import { at, when, type ScriptedFault } from '../../kernel/script.ts';
+import { at, when, type ScriptedFault } from '../../kernel/schedule/script.ts';
 import { crash, restart } from '../../network/faults.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Correction } from './correction.ts';

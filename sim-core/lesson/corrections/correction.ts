@@ -1,5 +1,5 @@
 /** A correction of a rule or a claim, which changed released runs or their verdicts. */
-import type { Pattern } from '../../kernel/pattern.ts';
+import type { Pattern } from '../../kernel/events/pattern.ts';
 import type { Intervention } from '../../spec/spec.ts';
 
 /** A correction applies to a run that meets all of its conditions. */

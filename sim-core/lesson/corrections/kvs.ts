@@ -1,5 +1,5 @@
 /** Corrections to the Flux lessons after release 0.2.0. */
-import type { Pattern } from '../../kernel/pattern.ts';
+import type { Pattern } from '../../kernel/events/pattern.ts';
 import type { Correction } from './correction.ts';
 
 const BREAKS: readonly Pattern[] = [{ kind: 'crash' }, { kind: 'linkDown' }, { kind: 'duplicate' }];

@@ -1,5 +1,5 @@
 /** Corrections to the classics about replication after release 0.2.0. */
-import type { Pattern } from '../../kernel/pattern.ts';
+import type { Pattern } from '../../kernel/events/pattern.ts';
 import type { Correction } from './correction.ts';
 
 const after = '0.2.0';

@@ -1,8 +1,8 @@
 /** Evidence from single events, their order, and the fates of messages and calls. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { formatRoundedTime, type Micros } from '../../base/time.ts';
-import { isHoldReason, isLeftOpen, type TraceEvent } from '../../kernel/event.ts';
-import { matchesFields, type Pattern } from '../../kernel/pattern.ts';
+import { isHoldReason, isLeftOpen, type TraceEvent } from '../../kernel/events/event.ts';
+import { matchesFields, type Pattern } from '../../kernel/events/pattern.ts';
 import type { EvidenceFinder, FaultyRun, ObservedRun } from './faulty-run.ts';
 
 export function selectEvents({ events }: ObservedRun, pattern: Pattern): TraceEvent[] {

@@ -1,7 +1,7 @@
 /** The run on which an assumption is tested, and the ways to combine tests. */
 import type { NodeId } from '../../base/names.ts';
-import type { Judgement } from '../../checkers/claim.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
+import type { Judgement } from '../../checkers/claims/claim.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
 import type { FaultKind } from '../../network/fault-kinds.ts';
 import type { Harm } from '../../trace/faults/harm.ts';
 import type { Reachability } from '../../trace/faults/reachability.ts';

@@ -1,7 +1,7 @@
 /** Evidence about quorums: the nodes that are running and connected when a run ends. */
-import { majoritySize } from '../../base/integers.ts';
+import { majoritySize } from '../../base/random/integers.ts';
 import type { NodeId } from '../../base/names.ts';
-import { isLeftOpen } from '../../kernel/event.ts';
+import { isLeftOpen } from '../../kernel/events/event.ts';
 import { matchesName, type ObservedRun } from './faulty-run.ts';
 
 export function selectNodes({ nodes }: ObservedRun, pattern: string): NodeId[] {

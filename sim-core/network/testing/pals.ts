@@ -3,9 +3,9 @@
  * connection events. A pal replies to `ask`. On `open` or `close` it opens or closes an instance,
  * addressed as `pal#key`.
  */
-import { defineMachine, close, open, reply, send, update } from '../../kernel/machine.ts';
-import type { Outgoing } from '../../kernel/effects.ts';
-import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
+import { defineMachine, close, open, reply, send, update } from '../../kernel/parts/machine.ts';
+import type { Outgoing } from '../../kernel/parts/effects.ts';
+import { defineNode, definePart, type NodeSpec } from '../../kernel/parts/part.ts';
 
 /**
  * Time in milliseconds, receivers and type: `10 B ping`, `10 B ping*3`, `10 B,C ping`, `0 B#7

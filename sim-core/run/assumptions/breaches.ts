@@ -1,6 +1,6 @@
 /** Breaches: the assumptions of a claim that a run has broken. */
 import { sum } from '../../base/lists.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
 import { matchesName, type ObservedRun } from '../../lesson/evidence/faulty-run.ts';
 import type { Assumption } from '../../lesson/fault-model.ts';
 import { listNeededAssumptions, type Tolerance } from '../../lesson/tolerance.ts';

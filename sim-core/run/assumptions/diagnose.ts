@@ -3,8 +3,8 @@
  * violation needs it, so a harmless edit outside the fault model cannot excuse a bug.
  */
 import { formatRoundedTime } from '../../base/time.ts';
-import type { Verdict } from '../../checkers/claim.ts';
-import type { ViolationKeys } from '../../checkers/same-violation.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
+import type { ViolationKeys } from '../../checkers/claims/same-violation.ts';
 import { OURS, type Assumption } from '../../lesson/fault-model.ts';
 import { isLiveSpec } from '../../lesson/live.ts';
 import { findTolerance, RUN_IS_BOUNDED, type Tolerance } from '../../lesson/tolerance.ts';

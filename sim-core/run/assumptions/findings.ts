@@ -1,5 +1,5 @@
 /** The wording of a diagnosis: the broken assumption, the user's edits and the evidence. */
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import { OURS, toAssumptionInfo, type Assumption } from '../../lesson/fault-model.ts';
 import { isLiveId } from '../../lesson/live.ts';
 import type { PreparedRun } from '../prepare.ts';

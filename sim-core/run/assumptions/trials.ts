@@ -1,17 +1,17 @@
 /** Trials: repetitions of a run with other edits, which show what a violation needs. */
 import { getItem } from '../../base/checked.ts';
 import { seconds, type Micros } from '../../base/time.ts';
-import type { Verdict } from '../../checkers/claim.ts';
-import { identifyViolation, type ViolationKeys } from '../../checkers/same-violation.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
+import { identifyViolation, type ViolationKeys } from '../../checkers/claims/same-violation.ts';
 import { isBound } from '../../kernel/run-world.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { buildGuide } from '../../lesson/build-guide.ts';
 import { isLiveId } from '../../lesson/live.ts';
 import type { Tolerance } from '../../lesson/tolerance.ts';
 import type { Fault, Intervention } from '../../spec/spec.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { nameEditedMessage, nameEditedTimer } from '../../trace/words/messages.ts';
-import { openGuidedTrace } from '../describe-steps.ts';
+import { openGuidedTrace } from '../steps/describe-steps.ts';
 import { findLatestEnd } from '../early-end.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { runCluster, type RunResult } from '../run.ts';

@@ -3,15 +3,15 @@
  * them: a crash is a restart only if the node comes back, and a trigger picks its own node.
  */
 import type { NodeId } from '../../base/names.ts';
-import { keyedRng } from '../../base/rng.ts';
+import { keyedRng } from '../../base/random/rng.ts';
 import { formatRoundedTime, type Micros } from '../../base/time.ts';
-import { readCrash, type TraceEvent } from '../../kernel/event.ts';
-import type { Step } from '../../kernel/interventions.ts';
-import { createMatcher } from '../../kernel/pattern.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import { readCrash, type TraceEvent } from '../../kernel/events/event.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
+import { createMatcher } from '../../kernel/events/pattern.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import { isBound } from '../../kernel/run-world.ts';
-import type { CrashAfter, TimedFault } from '../../kernel/script.ts';
-import { describeTimer } from '../../lesson/describe-fault.ts';
+import type { CrashAfter, TimedFault } from '../../kernel/schedule/script.ts';
+import { describeTimer } from '../../lesson/words/describe-fault.ts';
 import type { ObservedRun } from '../../lesson/evidence/faulty-run.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
 import { describeMessage, isFlightEdit, messageKey } from '../../network/interventions.ts';

@@ -1,5 +1,5 @@
 /** Tells a trend from a cycle, in the samples of one number. */
-import { ERRATIC, type Course } from '../../base/courses.ts';
+import { ERRATIC, type Course } from '../../conventions/courses.ts';
 
 export interface Point {
   /** From 0 at the start of the second half to 1 at its end. */

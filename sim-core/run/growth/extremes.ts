@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../base/json.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
-import { isOwnKey, MAP, SET } from '../../base/packed.ts';
+import { isOwnKey, MAP, SET } from '../../conventions/packed.ts';
 import { Patterns } from './patterns.ts';
 
 interface Tally {

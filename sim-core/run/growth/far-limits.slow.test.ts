@@ -1,7 +1,7 @@
 /** A far limit also leaves a claim undecided in a machine, in a history and in the searches. */
 import { expect, it } from 'vitest';
 import { chooseShare } from '../../testing/depth.ts';
-import { getVerdict, loadBody, loadSource } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, loadSource } from '../../testing/authoring/user-protocol.ts';
 
 const judge = (protocol) => getVerdict(protocol.run(1, { record: false }), 'done').outcome;
 

@@ -1,9 +1,9 @@
 /** Follows each number in the samples of a state or a message, and files it by its names. */
-import { ERRATIC, type FieldCourse } from '../../base/courses.ts';
-import { isObject } from '../../base/fields.ts';
+import { ERRATIC, type FieldCourse } from '../../conventions/courses.ts';
+import { isObject } from '../../base/text/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Json } from '../../base/json.ts';
-import { formatKey, isOwnKey, ITEMS, LITERAL, MAP, SET } from '../../base/packed.ts';
+import { formatKey, isOwnKey, ITEMS, LITERAL, MAP, SET } from '../../conventions/packed.ts';
 import { findCourse, listMoves, type Point } from './course.ts';
 
 export interface Sample {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { readClosure } from '../../../package/read-closure.ts';
 import { chooseShare } from '../../testing/depth.ts';
-import { getVerdict, importBody, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, importBody, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 /** The heartbeat makes the look ahead end before step 1,500 of the job. */
 const toProtocol = (state, job) => `

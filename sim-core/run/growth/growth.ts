@@ -4,13 +4,18 @@
  * and finds the course of each number. The run may still make progress, unless every test in the
  * code has settled on those courses (`authoring/source/limits/`).
  */
-import type { Course, Observations, TestReport, Trends } from '../../base/courses.ts';
-import { getFields, type Fields } from '../../base/fields.ts';
+import type { Course, Observations, TestReport, Trends } from '../../conventions/courses.ts';
+import { getFields, type Fields } from '../../base/text/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Json } from '../../base/json.ts';
-import { isOwnKey } from '../../base/packed.ts';
-import type { Part } from '../../kernel/part.ts';
-import { readState, type Input, type StepResult, type Stepper } from '../../kernel/stepper.ts';
+import { isOwnKey } from '../../conventions/packed.ts';
+import type { Part } from '../../kernel/parts/part.ts';
+import {
+  readState,
+  type Input,
+  type StepResult,
+  type Stepper,
+} from '../../kernel/parts/stepper.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { findCourse, type Point } from './course.ts';
 import { Extremes, mayMeetLater } from './extremes.ts';

@@ -1,8 +1,8 @@
 /** Watches only the end of a run, where a limit that it has passed may have changed the trends. */
-import type { Trends } from '../../base/courses.ts';
+import type { Trends } from '../../conventions/courses.ts';
 import type { Micros } from '../../base/time.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
-import type { Stepper } from '../../kernel/stepper.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
+import type { Stepper } from '../../kernel/parts/stepper.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 
 export class LateGrowth {

@@ -1,7 +1,7 @@
 /** A step copies the fields that it reads, so a run with a growing log takes quadratic time. */
-import { isOwnKey } from '../../base/packed.ts';
-import { viewNode } from '../../kernel/view-world.ts';
-import type { World } from '../../kernel/world.ts';
+import { isOwnKey } from '../../conventions/packed.ts';
+import { viewNode } from '../../kernel/world/view-world.ts';
+import type { World } from '../../kernel/world/world.ts';
 
 /** The limit on the events times the characters that the states have gained: a few seconds. */
 const MAX_LOAD = 200_000_000;

@@ -3,12 +3,12 @@
  * cluster they come from the start of one unedited run with a fixed seed. The order of the lanes
  * therefore survives an edit or a new seed, and says nothing about the run on the screen.
  */
-import type { Recorder } from '../../kernel/recorder.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import type { Cluster, Scenario } from '../../lesson/scenario.ts';
 import { withoutEdits, type RunSpec } from '../../spec/spec.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { buildCluster, getParameters, runCluster } from '../run.ts';
-import { findSteps } from '../steps.ts';
+import { findSteps } from '../../spec/steps.ts';
 import { orderLanes, type Wire } from './order.ts';
 
 const SAMPLE = { seed: 1, events: 1500 } as const;

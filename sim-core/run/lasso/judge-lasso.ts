@@ -4,18 +4,18 @@
  * claim is unmet after each step of the first round and after the last round.
  */
 import { MAX_RUN_TIME } from '../../base/time.ts';
-import { formatList, formatNumber } from '../../base/format.ts';
+import { formatList, formatNumber } from '../../base/text/format.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { keyedRng } from '../../base/rng.ts';
-import { createMonitors, unknown } from '../../checkers/claim.ts';
-import type { Claim, Lasso, Monitor, Monitors, Verdict } from '../../checkers/claim.ts';
-import { closeOperations } from '../../kernel/emit.ts';
-import type { Step, Steps } from '../../kernel/interventions.ts';
+import { keyedRng } from '../../base/random/rng.ts';
+import { createMonitors, unknown } from '../../checkers/claims/claim.ts';
+import type { Claim, Lasso, Monitor, Monitors, Verdict } from '../../checkers/claims/claim.ts';
+import { closeOperations } from '../../kernel/world/emit.ts';
+import type { Step, Steps } from '../../kernel/schedule/interventions.ts';
 import { runWorld } from '../../kernel/run-world.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
-import { BOUNDS, type RunOutcome, type World, type WorldSpec } from '../../kernel/world.ts';
+import { standardStepper } from '../../kernel/parts/stepper.ts';
+import { BOUNDS, type RunOutcome, type World, type WorldSpec } from '../../kernel/world/world.ts';
 import type { RunSpec } from '../../spec/spec.ts';
-import { findSteps } from '../steps.ts';
+import { findSteps } from '../../spec/steps.ts';
 import { repeatLoop, type LassoCluster } from './repeat-loop.ts';
 
 /** The number of timed runs that continue from a random loop. */

@@ -3,24 +3,24 @@
  * times. The loop must be fair, and every round must end in the state in which it began, or in that
  * state with higher counters (`counters.ts`).
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { canonical } from '../../base/json.ts';
-import { isOwnKey } from '../../base/packed.ts';
+import { isOwnKey } from '../../conventions/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { matchNames } from '../../kernel/match-names.ts';
+import { matchNames } from '../../kernel/schedule/match-names.ts';
 import { followSteps, takeStep, withoutRandomFaults } from '../../kernel/follow-steps.ts';
-import type { Step } from '../../kernel/interventions.ts';
-import { listInFlight, listLinks } from '../../kernel/links.ts';
-import { RANDOM } from '../../kernel/part.ts';
-import { getActionName, type PendingAction } from '../../kernel/perform.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import type { Step } from '../../kernel/schedule/interventions.ts';
+import { listInFlight, listLinks } from '../../kernel/world/links.ts';
+import { RANDOM } from '../../kernel/parts/part.ts';
+import { getActionName, type PendingAction } from '../../kernel/world/perform.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import { newWorld } from '../../kernel/run-world.ts';
 import { describeNode } from '../../kernel/saved/describe-node.ts';
 import { describeEnvironment, isEnvironmentAction } from '../../kernel/saved/environment.ts';
 import { describeMessage } from '../../kernel/saved/message.ts';
 import { getOwner } from '../../kernel/saved/node.ts';
-import { readState } from '../../kernel/stepper.ts';
-import type { World, WorldSpec } from '../../kernel/world.ts';
+import { readState } from '../../kernel/parts/stepper.ts';
+import type { World, WorldSpec } from '../../kernel/world/world.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
 import { compareNumbers, compareStates, getShape, withoutCallIds } from './counters.ts';

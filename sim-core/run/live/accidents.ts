@@ -6,7 +6,7 @@
 import type { RunSpec } from '../../spec/spec.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { runCluster, type RunResult } from '../run.ts';
-import { findSteps } from '../steps.ts';
+import { findSteps } from '../../spec/steps.ts';
 import { isFailure } from './decided.ts';
 import { findIdleClaims } from './idle-claims.ts';
 import { planEnd } from './plan-end.ts';

@@ -2,15 +2,15 @@
  * Actions on a live run. The page, its console and the Playwright fixture all use these. An action
  * refers to the present, such as "the leader". It becomes an intervention with exact names.
  */
-import { formatTimer } from '../../base/timer-names.ts';
+import { formatTimer } from '../../conventions/timer-names.ts';
 import { unreachable } from '../../base/assert.ts';
-import type { Range } from '../../base/integers.ts';
+import type { Range } from '../../base/random/integers.ts';
 import type { NodeId } from '../../base/names.ts';
-import { suggest } from '../../base/nearest.ts';
-import { quoted } from '../../base/quoted.ts';
+import { suggest } from '../../base/text/nearest.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
-import { findCommandError, suggestCommand } from '../../lesson/commands.ts';
+import { findCommandError, suggestCommand } from '../commands.ts';
 import type { Fault, Intervention, Rule, TimedAction } from '../../spec/spec.ts';
 import type { LiveMessage, LiveNode, LiveStatus, NetworkSettings } from './view.ts';
 

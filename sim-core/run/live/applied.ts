@@ -2,7 +2,7 @@
  * The committed entries of a log. Only the trace has them after a crash resets commitIndex, or
  * after the other servers compact them.
  */
-import { readFact } from '../../checkers/stated.ts';
+import { readFact } from '../../checkers/claims/stated.ts';
 import type { Trace } from '../../trace/trace.ts';
 
 type Applied = Record<'event' | 'index' | 'term', number>;

@@ -1,6 +1,6 @@
 /** Completion of a console line, from the state of the run and the commands given so far. */
-import { formatTimer } from '../../base/timer-names.ts';
-import { formatUsage, type NodeCommand } from '../../lesson/commands.ts';
+import { formatTimer } from '../../conventions/timer-names.ts';
+import { formatUsage, type NodeCommand } from '../commands.ts';
 import type { Command } from '../../spec/spec.ts';
 import { formatWord } from '../../trace/faults/phrases.ts';
 import { findNode } from './actions.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodeCommand } from '../../lesson/commands.ts';
+import type { NodeCommand } from '../commands.ts';
 import { formatCommand } from '../../trace/faults/phrases.ts';
 import { resolveAction } from './actions.ts';
 import { completeLine, fillExample } from './completion.ts';

@@ -1,5 +1,5 @@
 /** The verdicts that a test may rely on. The fixture's matchers and saved tests share this rule. */
-import type { ClaimKind, Verdict } from '../../checkers/claim.ts';
+import type { ClaimKind, Verdict } from '../../checkers/claims/claim.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 
 type Outcome = Pick<Verdict, 'outcome' | 'code'>;

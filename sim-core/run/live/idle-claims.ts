@@ -3,9 +3,9 @@
  * that could have changed it has run.
  */
 import { assert } from '../../base/assert.ts';
-import { formatList } from '../../base/format.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
-import type { Subjects } from '../../checkers/claim.ts';
+import { formatList } from '../../base/text/format.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
+import type { Subjects } from '../../checkers/claims/claim.ts';
 import type { Inputs } from '../../lesson/scenario.ts';
 import type { EventKind } from '../../trace/event.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';

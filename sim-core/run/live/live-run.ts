@@ -4,20 +4,20 @@
  * ahead of the present.
  */
 import { assert } from '../../base/assert.ts';
-import { formatNumber } from '../../base/format.ts';
+import { formatNumber } from '../../base/text/format.ts';
 import { flatMap } from '../../base/lists.ts';
 import { at, formatTime, type Micros } from '../../base/time.ts';
-import type { RunEnd, Verdict } from '../../checkers/claim.ts';
-import { addIntervention } from '../../kernel/fault-schedule.ts';
-import { listInFlight, listLinks } from '../../kernel/links.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import type { RunEnd, Verdict } from '../../checkers/claims/claim.ts';
+import { addIntervention } from '../../kernel/world/fault-schedule.ts';
+import { listInFlight, listLinks } from '../../kernel/world/links.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import { isBound, loop, newWorld } from '../../kernel/run-world.ts';
-import type { World } from '../../kernel/world.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { Intervention, TimedAction } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
-import { recordFingerprint } from '../../trace/fingerprint.ts';
-import { nodeInfo, type TraceRecorder } from '../../trace/record.ts';
-import { recordRun } from '../../trace/record-run.ts';
+import { recordFingerprint } from '../../trace/recorder/fingerprint.ts';
+import { nodeInfo, type TraceRecorder } from '../../trace/recorder/record.ts';
+import { recordRun } from '../../trace/recorder/record-run.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { createWorldSpec } from '../run.ts';
 import { Captioner } from './captions/captioner.ts';

@@ -3,7 +3,7 @@
  * ends, so that both have the same verdicts. Only an action that needs more time moves the end.
  */
 import type { Micros } from '../../base/time.ts';
-import type { Verdict } from '../../checkers/claim.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
 import { isBound } from '../../kernel/run-world.ts';
 import { isLiveId } from '../../lesson/live.ts';
 import type { Cluster } from '../../lesson/scenario.ts';

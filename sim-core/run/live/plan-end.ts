@@ -9,7 +9,7 @@ import { findOrdinaryEnd } from './ordinary-end.ts';
 import { findLiveSettings } from './settings.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { runCluster } from '../run.ts';
-import { findSteps } from '../steps.ts';
+import { findSteps } from '../../spec/steps.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 
 /** @param opened the run as the test opened it */

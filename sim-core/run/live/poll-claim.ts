@@ -1,8 +1,13 @@
 /** Claims that are judged while their run goes on. */
-import { createMonitors, type Claim, type RunEnd, type Verdict } from '../../checkers/claim.ts';
-import { isObserved } from '../../checkers/memory.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
-import { canFailEarly, markPending } from './pending.ts';
+import {
+  createMonitors,
+  type Claim,
+  type RunEnd,
+  type Verdict,
+} from '../../checkers/claims/claim.ts';
+import { isObserved } from '../../checkers/claims/memory.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
+import { canFailEarly, markPending } from '../pending.ts';
 
 export interface PolledClaim {
   readonly recorder: Recorder;

@@ -1,6 +1,6 @@
 /** The title of a saved test names the verdict that the page shows. */
 import { expect, test } from 'vitest';
-import { VERDICT_CODES } from '../../checkers/claim.ts';
+import { VERDICT_CODES } from '../../checkers/claims/claim.ts';
 import { writeSavedTest, type SavedRun } from './saved-test.ts';
 
 const spec = { scenario: 'a/b', variant: 'main', seed: 1, parameters: {}, interventions: [] };

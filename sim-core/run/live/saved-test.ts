@@ -4,10 +4,10 @@
  * of a counterexample (`jobs/generate-test.ts`) follows its steps loosely, to outlive a fix.
  */
 import { formatTime, type Micros } from '../../base/time.ts';
-import { fieldsToSource, toSource, toTemplate } from '../../base/to-source.ts';
-import { isExercised, type Verdict } from '../../checkers/claim.ts';
+import { fieldsToSource, toSource, toTemplate } from '../../base/text/to-source.ts';
+import { isExercised, type Verdict } from '../../checkers/claims/claim.ts';
 import { isLiveId } from '../../lesson/live.ts';
-import type { Tone } from '../../lesson/verdict-tone.ts';
+import type { Tone } from '../../lesson/words/verdict-tone.ts';
 import { isNotApplied, type NotApplied } from '../../spec/intervention-key.ts';
 import { writeRunLink } from '../../spec/link.ts';
 import { hasOldRules, unpackCode } from '../../spec/protocol-code.ts';

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import { DEFAULT_SETTINGS, isLiveId, type LiveSettings } from '../../lesson/live.ts';
 import { withoutEdits } from '../../spec/spec.ts';
 import type { PreparedRun } from '../prepare.ts';

@@ -2,7 +2,7 @@
  * Standing facts: those that no later event has replaced or ended, such as the acquisition of a
  * lock that is still held. A lesson's windows keep them, and its state column reads them.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
 

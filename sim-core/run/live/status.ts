@@ -1,7 +1,7 @@
 /** The status of a live run at the end of a window, which actions refer to. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Micros } from '../../base/time.ts';
-import { listCommands } from '../../lesson/commands.ts';
+import { listCommands } from '../commands.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { openMoments, type Moment } from '../../trace/moment.ts';
 import { computeSpans, type MessageSpan, type Spans, type TimerSpan } from '../../trace/spans.ts';

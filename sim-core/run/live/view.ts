@@ -1,9 +1,9 @@
 /** Requests and responses of a live run. They are plain data, and the page may import this file. */
-import type { Range } from '../../base/integers.ts';
+import type { Range } from '../../base/random/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
-import type { Verdict } from '../../checkers/claim.ts';
-import type { NodeCommand } from '../../lesson/commands.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
+import type { NodeCommand } from '../commands.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { LiveReading, LiveSettings } from '../../lesson/live.ts';
 import type { NotApplied } from '../../spec/intervention-key.ts';

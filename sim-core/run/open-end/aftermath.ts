@@ -5,8 +5,8 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
-import { viewNode } from '../../kernel/view-world.ts';
-import type { NodeState, World } from '../../kernel/world.ts';
+import { viewNode } from '../../kernel/world/view-world.ts';
+import type { NodeState, World } from '../../kernel/world/world.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { MAX_PERIOD, type Rhythm } from './rhythms.ts';
 import type { SlowWork } from './slow-work.ts';

@@ -4,9 +4,9 @@
  * runs through the last stretch, and then looks for the deadlines that this one has started.
  */
 import { ms, type Micros } from '../../base/time.ts';
-import type { Stepper } from '../../kernel/stepper.ts';
-import { viewNode } from '../../kernel/view-world.ts';
-import type { World } from '../../kernel/world.ts';
+import type { Stepper } from '../../kernel/parts/stepper.ts';
+import { viewNode } from '../../kernel/world/view-world.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { toFarLimits, type FarLimit } from './far-limits.ts';
 import { Novelty } from './novelty.ts';

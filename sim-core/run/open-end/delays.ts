@@ -1,10 +1,10 @@
 /** The timers and messages that have led to each pending one, and how far their times may vary. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
-import type { Range } from '../../base/integers.ts';
+import type { Range } from '../../base/random/integers.ts';
 import type { Micros } from '../../base/time.ts';
-import type { QueueEntry } from '../../kernel/event-queue.ts';
-import type { PendingAction } from '../../kernel/perform.ts';
+import type { QueueEntry } from '../../kernel/schedule/event-queue.ts';
+import type { PendingAction } from '../../kernel/world/perform.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /** One setting of a timer, or the travel of one message. */

@@ -1,8 +1,8 @@
 /** What a violated claim has read, as a text. While that text is new, the claim may recover. */
 import { canonical } from '../../base/json.ts';
-import type { Monitor } from '../../checkers/claim.ts';
-import { viewNode } from '../../kernel/view-world.ts';
-import type { World } from '../../kernel/world.ts';
+import type { Monitor } from '../../checkers/claims/claim.ts';
+import { viewNode } from '../../kernel/world/view-world.ts';
+import type { World } from '../../kernel/world/world.ts';
 
 /** Call this after the monitor's `verdict`. */
 export function describeReads({ byName }: World, monitor: Monitor): string {

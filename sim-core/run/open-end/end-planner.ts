@@ -13,7 +13,7 @@
  * also stay false in rare orders and with extreme timing (`last-tries.ts`).
  */
 import { ms, type Micros } from '../../base/time.ts';
-import type { World } from '../../kernel/world.ts';
+import type { World } from '../../kernel/world/world.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';

@@ -1,8 +1,8 @@
 /** What the planner of a run's end (`end-planner.ts`) is given, and what it decides. */
 import type { Micros } from '../../base/time.ts';
-import type { Claim, Monitor } from '../../checkers/claim.ts';
-import { viewNode } from '../../kernel/view-world.ts';
-import type { World } from '../../kernel/world.ts';
+import type { Claim, Monitor } from '../../checkers/claims/claim.ts';
+import { viewNode } from '../../kernel/world/view-world.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import type { Habits } from './aftermath.ts';
 import type { SlowWork } from './slow-work.ts';

@@ -2,10 +2,10 @@
  * The corners of a declared timing, which even a long run is too short to draw. A claim may need a
  * long streak of prompt or late replies, or a timer at its shortest.
  */
-import type { Choices } from '../../base/choices.ts';
+import type { Choices } from '../../base/random/choices.ts';
 import type { Micros } from '../../base/time.ts';
-import { rulesChanged } from '../../kernel/transport.ts';
-import type { World } from '../../kernel/world.ts';
+import { rulesChanged } from '../../kernel/world/transport.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { Rule } from '../../network/rules.ts';
 
 const GREATEST_DRAW = 0xffff_ffff;

@@ -1,6 +1,6 @@
 /** A limit that no copy of a run reaches leaves the claims that it may affect unknown. */
 import { expect, it } from 'vitest';
-import { getVerdict, importBody, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, importBody, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const judge = (body) => getVerdict(loadBody(body).run(), 'good').outcome;
 

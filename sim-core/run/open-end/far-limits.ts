@@ -1,6 +1,6 @@
 /** Limits in the code that no copy of a run reaches, such as a count to a million. */
-import type { Crossing, LimitEffect, Trends } from '../../base/courses.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
+import type { Crossing, LimitEffect, Trends } from '../../conventions/courses.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
 import { MAX_RUN_TIME, type Micros } from '../../base/time.ts';
 
 export interface FarLimit extends LimitEffect {

@@ -3,7 +3,7 @@
  * the run skips the time until then. No real run does that, so a violation is only a doubt.
  */
 import type { Micros } from '../../base/time.ts';
-import { createMonitors, type Claim } from '../../checkers/claim.ts';
+import { createMonitors, type Claim } from '../../checkers/claims/claim.ts';
 import { isBound, runWorld } from '../../kernel/run-world.ts';
 import { NOT_STUCK, type GrowthWatcher, type OpenEnd } from '../../lesson/scenario.ts';
 import { LateGrowth } from '../growth/late-growth.ts';

@@ -3,8 +3,8 @@
  * the longest timers, and then the periods of extreme timing. No real run is like them, so they can
  * only put an outlook in doubt.
  */
-import type { Choices } from '../../base/choices.ts';
-import type { World } from '../../kernel/world.ts';
+import type { Choices } from '../../base/random/choices.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { Ending } from './ending.ts';
 import { applyTiming, createQuietTiming, listExtremeTimings } from './extreme-timing.ts';
 import { RareOrders } from './rare-orders.ts';

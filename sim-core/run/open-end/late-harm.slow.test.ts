@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { run } from '../run.ts';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const toSession = (durable, client) => `
   const c = sim.role('c', { state: { missed: 0, isOnline: true } });

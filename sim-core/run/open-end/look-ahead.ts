@@ -1,7 +1,7 @@
 /** A copy of a run, which goes on until its planner has decided how the run ends. */
-import type { Recorder } from '../../kernel/recorder.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
-import type { World, WorldSpec } from '../../kernel/world.ts';
+import type { World, WorldSpec } from '../../kernel/world/world.ts';
 import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { EndPlanner } from './end-planner.ts';
 import type { EndClaim, Ending, Precedents } from './ending.ts';

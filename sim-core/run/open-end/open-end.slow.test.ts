@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { isDue } from '../../testing/depth.ts';
-import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/authoring/user-protocol.ts';
 import { findOrdinaryEnd } from '../live/ordinary-end.ts';
 import { buildCluster, run } from '../run.ts';
 

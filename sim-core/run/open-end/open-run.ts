@@ -1,9 +1,15 @@
 /** A run without a deadline (`end-planner.ts`): its hook for the kernel, and its verdicts. */
-import { NO_ERRORS } from '../../base/no-errors.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
 import { formatRoundedTime, MAX_RUN_TIME, type Micros } from '../../base/time.ts';
-import { holds, unknown, type Claim, type Monitor, type Verdict } from '../../checkers/claim.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
-import type { World, WorldSpec } from '../../kernel/world.ts';
+import {
+  holds,
+  unknown,
+  type Claim,
+  type Monitor,
+  type Verdict,
+} from '../../checkers/claims/claim.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
+import type { World, WorldSpec } from '../../kernel/world/world.ts';
 import { NOT_STUCK, type OpenEndedRun } from '../../lesson/scenario.ts';
 import { Deadlines } from './deadlines.ts';
 import type { EndPlanner } from './end-planner.ts';

@@ -2,7 +2,7 @@
  * The phases of periodic timers. Equal steps are no exact loop while two timers drift against each
  * other, because one may yet fire in a short window that the other opens.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Micros } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 

@@ -1,8 +1,8 @@
 /** Copies of runs that go on past the planned end, to find what happens only later. */
-import type { Crossing, Trends } from '../../base/courses.ts';
-import { keyedRng } from '../../base/rng.ts';
+import type { Crossing, Trends } from '../../conventions/courses.ts';
+import { keyedRng } from '../../base/random/rng.ts';
 import type { Micros } from '../../base/time.ts';
-import type { Claim } from '../../checkers/claim.ts';
+import type { Claim } from '../../checkers/claims/claim.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';

@@ -9,12 +9,12 @@
  * read stay as they are, so the result is no real run.
  */
 import { getOrAdd } from '../../base/get-or-add.ts';
-import { uniformBelow, type Range } from '../../base/integers.ts';
+import { uniformBelow, type Range } from '../../base/random/integers.ts';
 import { at, type Micros } from '../../base/time.ts';
-import type { QueueEntry } from '../../kernel/event-queue.ts';
-import type { PendingAction } from '../../kernel/perform.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
-import type { World } from '../../kernel/world.ts';
+import type { QueueEntry } from '../../kernel/schedule/event-queue.ts';
+import type { PendingAction } from '../../kernel/world/perform.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
+import type { World } from '../../kernel/world/world.ts';
 import { collectResults, Delays, findRoom, listCauses, type Delay } from './delays.ts';
 
 type Entry = QueueEntry<PendingAction>;

@@ -2,11 +2,11 @@
  * Periodic timers that are so much slower than a heartbeat that even a long run sees few of their
  * rounds, such as an hourly sweep. While those rounds lead to new states, nothing is steady.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Micros } from '../../base/time.ts';
-import type { Payload } from '../../kernel/effects.ts';
-import type { NodeReading, Recorder } from '../../kernel/recorder.ts';
-import type { World } from '../../kernel/world.ts';
+import type { Payload } from '../../kernel/parts/effects.ts';
+import type { NodeReading, Recorder } from '../../kernel/events/recorder.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { describeData } from './repetition.ts';
 

@@ -1,7 +1,12 @@
 /** No verdict rests on what lies just beyond the end of a run. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody, loadSource, toSource } from '../../testing/user-protocol.ts';
+import {
+  getVerdict,
+  loadBody,
+  loadSource,
+  toSource,
+} from '../../testing/authoring/user-protocol.ts';
 
 const judge = (body) => getVerdict(loadBody(body).run(), 'good').outcome;
 

@@ -1,6 +1,6 @@
 /** Claims about the end that are true for a while, and then become false for good. */
 import type { Micros } from '../../base/time.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import type { EndClaim } from './ending.ts';
 import type { Violation } from './watch-claims.ts';
 

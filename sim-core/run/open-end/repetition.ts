@@ -2,9 +2,9 @@
  * Exact loops. A run that only repeats earlier steps will do nothing new, so a look ahead can stop
  * early. A step is new if its input or its result is, or if it reads a clock or makes a choice.
  */
-import { readState, type Stepper } from '../../kernel/stepper.ts';
-import { armedTimers } from '../../kernel/timers.ts';
-import type { World } from '../../kernel/world.ts';
+import { readState, type Stepper } from '../../kernel/parts/stepper.ts';
+import { armedTimers } from '../../kernel/world/timers.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /** A run with more distinct steps has a growing field, and comparing them would only slow it. */

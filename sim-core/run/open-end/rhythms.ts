@@ -4,8 +4,8 @@
  * role may take it over, as a new leader does.
  */
 import { ms, type Micros } from '../../base/time.ts';
-import { armedTimers } from '../../kernel/timers.ts';
-import type { World } from '../../kernel/world.ts';
+import { armedTimers } from '../../kernel/world/timers.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /** One node's timer, or one type of message from one node to another. */

@@ -3,11 +3,11 @@
  * it has shown itself to be a heartbeat, which fires at the same intervals, or a timeout that other
  * steps keep restarting. A timer that is set once, or that backs off, is slow work.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { DAY, HOUR, later, MAX_DELAY, type Micros } from '../../base/time.ts';
-import type { PendingAction } from '../../kernel/perform.ts';
-import { armedTimers } from '../../kernel/timers.ts';
-import type { World } from '../../kernel/world.ts';
+import type { PendingAction } from '../../kernel/world/perform.ts';
+import { armedTimers } from '../../kernel/world/timers.ts';
+import type { World } from '../../kernel/world/world.ts';
 import type { EventKind, TraceEvent } from '../../trace/event.ts';
 import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import { Rhythms } from './rhythms.ts';

@@ -1,7 +1,12 @@
 /** The times at which a copy of a run violates its claims. */
 import type { Micros } from '../../base/time.ts';
-import { createMonitors, type Claim, type Monitors, type Verdict } from '../../checkers/claim.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import {
+  createMonitors,
+  type Claim,
+  type Monitors,
+  type Verdict,
+} from '../../checkers/claims/claim.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 
 export interface Violation {
   readonly claim: string;

@@ -1,6 +1,6 @@
 /** No claim is violated only because a window of time is too short for a run to hit it. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody } from '../../testing/authoring/user-protocol.ts';
 
 const judge = (body) => getVerdict(loadBody(body).run(), 'good').outcome;
 

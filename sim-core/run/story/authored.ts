@@ -1,5 +1,5 @@
 /** Authored beats: the sentences of a variant's story, wherever they are known to be true. */
-import { fillSentence } from '../../lesson/fill-sentence.ts';
+import { fillSentence } from '../../lesson/words/fill-sentence.ts';
 import type { Beat } from '../../lesson/lesson.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { LocatedBeat, WatchedRun } from './beat.ts';

@@ -1,6 +1,6 @@
 /** Beats: the steps of a run's story, and the drafts from which they are chosen. */
-import { capitalise } from '../../base/format.ts';
-import type { Verdict } from '../../checkers/claim.ts';
+import { capitalise } from '../../base/text/format.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
 import type { StoryWatcher } from '../../lesson/story.ts';
 import type { Trace } from '../../trace/trace.ts';
 

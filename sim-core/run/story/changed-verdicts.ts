@@ -1,5 +1,5 @@
 /** The verdicts of an edited run's story: those that the edits change, and the worst one. */
-import { isExercised } from '../../checkers/claim.ts';
+import { isExercised } from '../../checkers/claims/claim.ts';
 import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import { Reachability } from '../../trace/faults/reachability.ts';
 import type { Trace } from '../../trace/trace.ts';

@@ -1,5 +1,5 @@
 /** An edited run beside its unedited run, with the milestones of both. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { phraseFact } from '../../trace/words/facts.ts';
 import { locateEdits, type LocatedEdit } from './edits.ts';

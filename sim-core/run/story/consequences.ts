@@ -2,7 +2,7 @@
  * Consequences of edits: the few milestones that show how a run differs from the unedited run. All
  * edits are compared together, so a sentence never says which of several edits was the cause.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { formatRoundedTime, ms } from '../../base/time.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';

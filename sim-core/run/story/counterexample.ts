@@ -1,10 +1,10 @@
 /** The story of a run that is given as steps: one beat for each step, and the verdict. */
-import type { Steps } from '../../kernel/interventions.ts';
+import type { Steps } from '../../kernel/schedule/interventions.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { describeStepUntil } from '../describe-steps.ts';
-import { extractSteps } from '../extract-steps.ts';
-import { isFaultStep } from '../witness-steps.ts';
+import { describeStepUntil } from '../steps/describe-steps.ts';
+import { extractSteps } from '../steps/extract-steps.ts';
+import { isFaultStep } from '../steps/witness-steps.ts';
 import { addClause, toBeat, WHOLE_RUN, type LocatedBeat } from './beat.ts';
 import { describeEvent } from './event-sentences.ts';
 import { labelVerdict, stateVerdict, type TonedVerdict } from './verdicts.ts';

@@ -1,7 +1,7 @@
 /** Edits in a story: the event at which each one took effect, and a sentence that says so. */
 import { canonical } from '../../base/json.ts';
 import { formatRoundedTime } from '../../base/time.ts';
-import type { Intervention, TimerName } from '../../kernel/interventions.ts';
+import type { Intervention, TimerName } from '../../kernel/schedule/interventions.ts';
 import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../../network/faults.ts';
 import type { MessageName } from '../../network/interventions.ts';
 import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';

@@ -1,13 +1,13 @@
 /** Generated sentences for single events. Each states only what its event records. */
-import { getFields } from '../../base/fields.ts';
-import { capitalise } from '../../base/format.ts';
-import { shorten } from '../../base/packed.ts';
+import { getFields } from '../../base/text/fields.ts';
+import { capitalise } from '../../base/text/format.ts';
+import { shorten } from '../../conventions/packed.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import { displayTimer } from '../../trace/display-message.ts';
 import type { Names } from '../../trace/guide.ts';
 import { isHeldInput } from '../../trace/held-inputs.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
-import { describeCause, findGuidePhrase } from '../describe-steps.ts';
+import { describeCause, findGuidePhrase } from '../steps/describe-steps.ts';
 import { fitsLabel, toWording, type Wording } from './beat.ts';
 import { describeFaultEvent } from './fault-sentences.ts';
 import { describeCall, describeResult } from './operations.ts';

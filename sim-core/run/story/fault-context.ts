@@ -2,7 +2,7 @@
  * The scenario's faults in an edited run. A story tells the fault that an edit repairs,
  * the repair that undoes an edit, and the end of any fault that is over before the last step.
  */
-import { capitalise, formatList } from '../../base/format.ts';
+import { capitalise, formatList } from '../../base/text/format.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import { readCrash } from '../../trace/event.ts';
 import { wordCrash } from '../../trace/faults/descriptors.ts';

@@ -1,5 +1,5 @@
 /** Sentences for faults: "You crash S1" for the user's, and "S1 crashes" for the scenario's. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Fault } from '../../network/faults.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault, stateFault, wordCrash } from '../../trace/faults/descriptors.ts';

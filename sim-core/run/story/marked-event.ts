@@ -1,5 +1,5 @@
 /** The event at which a story and a diagram mark a verdict. */
-import type { Judgement } from '../../checkers/claim.ts';
+import type { Judgement } from '../../checkers/claims/claim.ts';
 import type { Trace } from '../../trace/trace.ts';
 
 interface MarkedVerdict extends Pick<Judgement, 'witness' | 'evidence'> {

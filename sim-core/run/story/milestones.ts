@@ -2,7 +2,7 @@
  * Milestones: the role changes, results, marks and other facts of a run. A milestone's identity is
  * what its sentence says, so a sentence about another run's milestones is true of that run.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { phraseToldFact } from './event-sentences.ts';
 import { nameOperations, type NamedOperation } from './operations.ts';

@@ -2,9 +2,9 @@
  * Operations in a story. The name of an operation, such as "A’s second get of car", counts calls in
  * one run, so the same name can be looked up in another run.
  */
-import { getFields, getOwn } from '../../base/fields.ts';
+import { getFields, getOwn } from '../../base/text/fields.ts';
 import type { Micros } from '../../base/time.ts';
-import { formatOrdinal } from '../../lesson/describe-pattern.ts';
+import { formatOrdinal } from '../../lesson/words/describe-pattern.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { type Wording } from './beat.ts';

@@ -1,5 +1,5 @@
 /** The outline of a run: its first faults and milestones, for a story that has too few steps. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import type { Trace } from '../../trace/trace.ts';

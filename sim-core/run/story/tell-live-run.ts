@@ -3,9 +3,9 @@
  * worth comparing with. The story tells the actions and outcomes that lead up to the violation, or
  * else the latest ones. Its conclusion says what it leaves out.
  */
-import { count, formatList } from '../../base/format.ts';
+import { count, formatList } from '../../base/text/format.ts';
 import { formatRoundedTime } from '../../base/time.ts';
-import type { Intervention } from '../../kernel/interventions.ts';
+import type { Intervention } from '../../kernel/schedule/interventions.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import { getDescriptor } from '../../trace/faults/descriptors.ts';
 import { listStanding } from '../../trace/faults/standing.ts';

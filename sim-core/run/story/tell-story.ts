@@ -3,9 +3,9 @@
  * is compared with the unedited run, which costs one more simulation.
  */
 import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
-import { isModelId } from '../../lesson/model-id.ts';
+import { isModelId } from '../../spec/model-id.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
-import { findSteps } from '../steps.ts';
+import { findSteps } from '../../spec/steps.ts';
 import { matchBeats } from './authored.ts';
 import { disarmMarkup, type LocatedBeat } from './beat.ts';
 import { tellSteps } from './counterexample.ts';

@@ -1,12 +1,12 @@
 /** The parts that the stories of edited and unedited runs share: verdicts, witnesses, outlines. */
-import type { Intervention } from '../../kernel/interventions.ts';
+import type { Intervention } from '../../kernel/schedule/interventions.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { describeStepUntil } from '../describe-steps.ts';
-import { extractSteps } from '../extract-steps.ts';
-import { describeWitnessSteps } from '../witness-steps.ts';
+import { describeStepUntil } from '../steps/describe-steps.ts';
+import { extractSteps } from '../steps/extract-steps.ts';
+import { describeWitnessSteps } from '../steps/witness-steps.ts';
 import type { MatchedBeat } from './authored.ts';
 import { toBeat, toLabel, type LocatedBeat, type WatchedRun } from './beat.ts';
 import { MAX_STEPS, type StoryDraft } from './draft.ts';

@@ -1,9 +1,9 @@
 /** Verdicts in a story. A checker's own sentence names the values that its claim read. */
-import { getOwn } from '../../base/fields.ts';
-import { capitalise } from '../../base/format.ts';
-import type { Verdict } from '../../checkers/claim.ts';
+import { getOwn } from '../../base/text/fields.ts';
+import { capitalise } from '../../base/text/format.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import { getRank, getTone, type Tone } from '../../lesson/verdict-tone.ts';
+import { getRank, getTone, type Tone } from '../../lesson/words/verdict-tone.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { fitsLabel, toClause, toLabel } from './beat.ts';
 

@@ -3,15 +3,15 @@
  * late, so its readings may be ones that no timed run has. That is harmless if the nodes do the
  * same with a clock that stands still, races ahead or runs backwards, as when they only log a time.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import { ms, type Micros } from '../../base/time.ts';
-import type { Answers } from '../../kernel/effects.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
-import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
+import type { Answers } from '../../kernel/parts/effects.ts';
+import type { TraceEvent } from '../../kernel/events/event.ts';
+import { standardStepper, type Stepper } from '../../kernel/parts/stepper.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { runCluster } from '../run.ts';
-import { findSteps } from '../steps.ts';
+import { findSteps } from '../../spec/steps.ts';
 
 /** @param count grows with each reading, so that equal readings come apart */
 type Distortion = (reading: Micros, count: number) => Micros;

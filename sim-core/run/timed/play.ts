@@ -1,9 +1,9 @@
 /** Timed runs whose random draws the caller chooses, and their conversion to run specs. */
-import type { Range } from '../../base/integers.ts';
-import { keyedRng } from '../../base/rng.ts';
-import type { Claim, Verdict } from '../../checkers/claim.ts';
-import { nameDraw, readDraws } from '../../kernel/chosen-draws.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
+import type { Range } from '../../base/random/integers.ts';
+import { keyedRng } from '../../base/random/rng.ts';
+import type { Claim, Verdict } from '../../checkers/claims/claim.ts';
+import { nameDraw, readDraws } from '../../kernel/schedule/chosen-draws.ts';
+import type { Recorder } from '../../kernel/events/recorder.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { TimedRun } from '../../lesson/timed-run.ts';
 import type { Draw, Intervention, RunSpec } from '../../spec/spec.ts';

@@ -3,7 +3,7 @@
  * ticks its process's clock once.
  */
 import { getItem } from '../../base/checked.ts';
-import type { Diagram, DiagramEvent, Message } from './diagram.ts';
+import type { Diagram, DiagramEvent, Message } from '../notation/diagram.ts';
 
 export type Stamp = Pick<DiagramEvent, 'lamport' | 'vector'>;
 

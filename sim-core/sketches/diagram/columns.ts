@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
-import type { Diagram } from './diagram.ts';
+import type { Diagram } from '../notation/diagram.ts';
 
 /** A point on a lane: an event, or the crossing of a cut. */
 export interface Stop {

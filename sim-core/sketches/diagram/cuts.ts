@@ -1,6 +1,6 @@
 /** The messages that cross a cut (Chandy and Lamport, 1985). */
 import { getItem } from '../../base/checked.ts';
-import type { Cut, Diagram, Message } from './diagram.ts';
+import type { Cut, Diagram, Message } from '../notation/diagram.ts';
 
 export interface Crossings {
   /** Sent before the cut, and not received before it. */

@@ -1,11 +1,11 @@
 /** Generator of diagrams. It plays a random run, and then looks for cuts of the wanted kind. */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
-import type { Dice, Level } from '../dice.ts';
-import { splitRows } from '../rows.ts';
+import type { Dice, Level } from '../notation/dice.ts';
+import { splitRows } from '../notation/rows.ts';
 import { isBefore, listConcurrent } from './clocks.ts';
 import { findCrossings } from './cuts.ts';
-import type { Diagram } from './diagram.ts';
+import type { Diagram } from '../notation/diagram.ts';
 import { readDiagram } from './read.ts';
 
 interface Size {

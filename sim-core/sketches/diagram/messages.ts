@@ -1,8 +1,8 @@
 /** The messages of a diagram. `a>m` pairs with each `b<m`, and `a->b` names both ends. */
 import { getItem } from '../../base/checked.ts';
-import { quoted } from '../../base/quoted.ts';
-import { accept, type SketchResult } from '../rows.ts';
-import type { Message } from './diagram.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, type SketchResult } from '../notation/rows.ts';
+import type { Message } from '../notation/diagram.ts';
 import type { Chain } from './read-lanes.ts';
 import { findLabel, rejectLabel, type Arrow, type EventToken, type Label } from './tokens.ts';
 

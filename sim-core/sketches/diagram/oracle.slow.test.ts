@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chooseShare } from '../../testing/depth.ts';
-import { listCells } from '../answer-key.ts';
+import { listCells } from '../notation/answer-key.ts';
 import { generateSketch } from '../generate.ts';
 import { readSketch } from '../read.ts';
 import { solveSketch } from '../solve.ts';

@@ -1,8 +1,8 @@
 /** The questions of a diagram, which a row such as `ask: vector, concurrent e` selects. */
-import { quoted } from '../../base/quoted.ts';
-import { accept, reject, type Row, type SketchResult } from '../rows.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, reject, type Row, type SketchResult } from '../notation/rows.ts';
 import { listConcurrent } from './clocks.ts';
-import type { Asked, Clock, Diagram, DiagramEvent } from './diagram.ts';
+import type { Asked, Clock, Diagram, DiagramEvent } from '../notation/diagram.ts';
 import { CALL, findLabel } from './tokens.ts';
 
 const CLOCKS: readonly Clock[] = ['lamport', 'vector'];

@@ -1,8 +1,8 @@
 /** The cuts of a diagram: a bar in every row, or a row that names each process's last event. */
 import { getItem } from '../../base/checked.ts';
-import { quoted } from '../../base/quoted.ts';
-import { accept, reject, type Row, type SketchResult } from '../rows.ts';
-import type { Cut, DiagramEvent } from './diagram.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, reject, type Row, type SketchResult } from '../notation/rows.ts';
+import type { Cut, DiagramEvent } from '../notation/diagram.ts';
 import { rejectUnknownEvent } from './messages.ts';
 import type { Lane } from './read-lanes.ts';
 import { findLabel, readTokens, rejectLabel, type Label } from './tokens.ts';

@@ -1,6 +1,6 @@
 /** The rows of a diagram that are processes, and those that list messages between their events. */
-import { accept, findRepeatedName, isSetting, nameByFirstWord, reject } from '../rows.ts';
-import type { Row, SketchResult } from '../rows.ts';
+import { accept, findRepeatedName, isSetting, nameByFirstWord, reject } from '../notation/rows.ts';
+import type { Row, SketchResult } from '../notation/rows.ts';
 import { NAME, readTokens, type EventToken, type Token } from './tokens.ts';
 
 const MAX_PROCESSES = 10;

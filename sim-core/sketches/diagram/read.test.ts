@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { formatAnswer, listCells } from '../answer-key.ts';
+import { formatAnswer, listCells } from '../notation/answer-key.ts';
 import { readSketch } from '../read.ts';
 import { solveSketch } from '../solve.ts';
 

@@ -5,12 +5,12 @@
  *     Q: d | e<m1
  */
 import { getItem } from '../../base/checked.ts';
-import { formatList } from '../../base/format.ts';
-import { quoted } from '../../base/quoted.ts';
-import { accept, isSetting } from '../rows.ts';
-import type { Row, SketchResult } from '../rows.ts';
+import { formatList } from '../../base/text/format.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, isSetting } from '../notation/rows.ts';
+import type { Row, SketchResult } from '../notation/rows.ts';
 import { computeStamps, listReceived, type Stamp } from './clocks.ts';
-import type { Diagram, DiagramEvent, Message } from './diagram.ts';
+import type { Diagram, DiagramEvent, Message } from '../notation/diagram.ts';
 import { readMessages, type TypedMessage } from './messages.ts';
 import { readAsked } from './read-asked.ts';
 import { isCutRow, readCuts } from './read-cuts.ts';

@@ -6,7 +6,7 @@ import { openTrace } from '../../trace/trace.ts';
 import { readSketch } from '../read.ts';
 import { isBefore } from './clocks.ts';
 import { assignColumns } from './columns.ts';
-import type { Diagram } from './diagram.ts';
+import type { Diagram } from '../notation/diagram.ts';
 import { recordDiagram, traceDiagram } from './recording.ts';
 
 const TEXT = 'P: a>m b | c>self d<self e>lost\nQ: f<m>n | g\nR: | h i<n\nS: j<n | k';

@@ -4,13 +4,13 @@
  */
 import { assert } from '../../base/assert.ts';
 import { getInt, getItem } from '../../base/checked.ts';
-import type { Fields } from '../../base/fields.ts';
+import type { Fields } from '../../base/text/fields.ts';
 import { annotateTrace, buildTrace } from '../../formats/exchange/recording/build-trace.ts';
 import type { Recording } from '../../formats/exchange/recording/recording.ts';
 import { STEP, type Annotation } from '../../trace/annotations.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import { assignColumns, listStops, type Stop } from './columns.ts';
-import type { Diagram, Message } from './diagram.ts';
+import type { Diagram, Message } from '../notation/diagram.ts';
 
 export interface DiagramTrace {
   readonly trace: TraceData;

@@ -1,10 +1,10 @@
 /** The answer key of a sketched diagram. */
 import { getItem } from '../../base/checked.ts';
-import { formatList } from '../../base/format.ts';
-import { formatVector, type AnswerKey, type Cell, type Question } from '../answer-key.ts';
+import { formatList } from '../../base/text/format.ts';
+import { formatVector, type AnswerKey, type Cell, type Question } from '../notation/answer-key.ts';
 import { findPrevious, isBefore, listConcurrent, listReceived } from './clocks.ts';
 import { findCrossings } from './cuts.ts';
-import type { Clock, Diagram, DiagramEvent, Message } from './diagram.ts';
+import type { Clock, Diagram, DiagramEvent, Message } from '../notation/diagram.ts';
 
 const CLOCK_NAMES = { lamport: 'Lamport stamp', vector: 'Vector stamp' } as const;
 

@@ -1,7 +1,7 @@
 /** The words of a diagram's row: events, such as `b<m1>m2`, and the bars of cuts. */
-import { quoted } from '../../base/quoted.ts';
-import { accept, isTooLong, reject, rejectLongName } from '../rows.ts';
-import type { Row, SketchResult } from '../rows.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, isTooLong, reject, rejectLongName } from '../notation/rows.ts';
+import type { Row, SketchResult } from '../notation/rows.ts';
 
 /** A name and its position in the text. */
 export interface Label {

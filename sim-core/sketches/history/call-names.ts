@@ -1,6 +1,6 @@
 /** Names that tell the calls of a history apart in a sentence. */
 import { getItem } from '../../base/checked.ts';
-import type { History } from './history.ts';
+import type { History } from '../notation/history.ts';
 
 /** A call's name is its label, or `C2’s R(x)1` or `C2’s 2nd R(x)1` if others have that label. */
 export function nameCalls(

@@ -1,7 +1,7 @@
 /** The choice of the sequential model that has all operations of a sketched history. */
 import { getItem } from '../../base/checked.ts';
-import { accept, reject, type SketchResult } from '../rows.ts';
-import type { ModelName, Operation } from './history.ts';
+import { accept, reject, type SketchResult } from '../notation/rows.ts';
+import type { ModelName, Operation } from '../notation/history.ts';
 import type { ShapedCall } from './shape.ts';
 
 /** An append that returns the old value is a compare-and-swap that succeeded. */

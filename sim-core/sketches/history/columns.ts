@@ -1,7 +1,7 @@
 /** The times of a history's calls, which are their columns. */
 import { getItem } from '../../base/checked.ts';
-import { toWrittenIndex, type Row } from '../rows.ts';
-import type { Interval } from './history.ts';
+import { toWrittenIndex, type Row } from '../notation/rows.ts';
+import type { Interval } from '../notation/history.ts';
 import type { TypedCall } from './scan-row.ts';
 import { listColumns, type Display } from './widths.ts';
 

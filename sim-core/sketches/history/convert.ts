@@ -2,11 +2,11 @@
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
 import type { Json } from '../../base/json.ts';
-import type { HistoryOperation } from '../../checkers/history.ts';
+import type { HistoryOperation } from '../../checkers/histories/history.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import type { ModelCall } from '../../checkers/models/model.ts';
 import type { HistoryFile } from '../../formats/exchange/history-file.ts';
-import type { Call, Filling, History, ModelName, Term } from './history.ts';
+import type { Call, Filling, History, ModelName, Term } from '../notation/history.ts';
 import { EMPTY, evaluate, isInteger } from './terms.ts';
 
 /**

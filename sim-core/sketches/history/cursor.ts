@@ -1,5 +1,5 @@
 /** A position in a row of a history, which advances over the patterns that match there. */
-import { reject, type Row, type SketchResult, type Word } from '../rows.ts';
+import { reject, type Row, type SketchResult, type Word } from '../notation/rows.ts';
 
 export class Cursor {
   readonly row: Row;

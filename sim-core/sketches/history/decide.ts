@@ -2,13 +2,16 @@
 import { getItem } from '../../base/checked.ts';
 import { decideCausalDefinitions } from '../../checkers/causal/definitions.ts';
 import type { CausalDefinitions, CausalRefutation } from '../../checkers/causal/definitions.ts';
-import { describeState } from '../../checkers/explain.ts';
-import type { HistoryOperation } from '../../checkers/history.ts';
-import { checkLinearizability, mergeKeyOrders } from '../../checkers/linearizability.ts';
-import { checkSequential } from '../../checkers/sequential.ts';
+import { describeState } from '../../checkers/linearizability/explain.ts';
+import type { HistoryOperation } from '../../checkers/histories/history.ts';
+import {
+  checkLinearizability,
+  mergeKeyOrders,
+} from '../../checkers/linearizability/linearizability.ts';
+import { checkSequential } from '../../checkers/sequential/sequential.ts';
 import type { HistoryFile } from '../../formats/exchange/history-file.ts';
 import type { Anomaly } from './anomalies.ts';
-import type { Consistency, HistoryEvidence } from './history.ts';
+import type { Consistency, HistoryEvidence } from '../notation/history.ts';
 
 export type Verdict =
   | { readonly answer: 'yes'; readonly proof: Extract<HistoryEvidence, { on: 'order' | 'views' }> }

@@ -1,5 +1,5 @@
 /** Recognition of a history among the kinds of sketch, even while it is half typed. */
-import { listWords, type Row } from '../rows.ts';
+import { listWords, type Row } from '../notation/rows.ts';
 import { findOperation, isCompactCall, isStackOperation } from './names.ts';
 import { removeComment } from './remarks.ts';
 import { findConsistency, isAskRow, isInitialRow } from './settings.ts';

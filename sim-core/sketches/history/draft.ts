@@ -1,7 +1,7 @@
 /** Random histories for the generator: the calls, their columns, and the results of the reads. */
 import { getItem } from '../../base/checked.ts';
-import type { Dice } from '../dice.ts';
-import type { Consistency } from './history.ts';
+import type { Dice } from '../notation/dice.ts';
+import type { Consistency } from '../notation/history.ts';
 
 export interface Plan {
   readonly process: number;

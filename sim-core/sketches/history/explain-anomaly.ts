@@ -3,7 +3,7 @@ import { getItem } from '../../base/checked.ts';
 
 import type { Anomaly, StaleRead, Step } from './anomalies.ts';
 import { shortenName } from './call-names.ts';
-import type { HistoryEvidence } from './history.ts';
+import type { HistoryEvidence } from '../notation/history.ts';
 import type { Precedences } from './precedence.ts';
 import { formatValue } from './terms.ts';
 

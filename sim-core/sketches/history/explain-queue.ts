@@ -1,7 +1,7 @@
 /** Short reasons why a history of a queue has no valid order. */
 import { getItem } from '../../base/checked.ts';
 import { describePath, getValue, type Explanation, type Wording } from './explain-anomaly.ts';
-import type { Operation } from './history.ts';
+import type { Operation } from '../notation/history.ts';
 import { EMPTY } from './terms.ts';
 
 /** Returns null if no single dequeue is to blame. */

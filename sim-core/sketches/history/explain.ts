@@ -1,12 +1,18 @@
 /** The reason for a verdict on a history: a valid order, or why there is none. */
 import { getItem } from '../../base/checked.ts';
-import { formatAlternatives, formatList } from '../../base/format.ts';
+import { formatAlternatives, formatList } from '../../base/text/format.ts';
 import { findAnomaly } from './anomalies.ts';
 import { nameCalls, shortenName } from './call-names.ts';
 import type { CausalViolation, DeadEnd, Verdict } from './decide.ts';
 import { explainAnomaly, type Explanation, type Wording } from './explain-anomaly.ts';
 import { explainQueue } from './explain-queue.ts';
-import type { Consistency, Filling, History, HistoryFocus, ProcessView } from './history.ts';
+import type {
+  Consistency,
+  Filling,
+  History,
+  HistoryFocus,
+  ProcessView,
+} from '../notation/history.ts';
 import { Precedences } from './precedence.ts';
 import { formatLabel } from './terms.ts';
 

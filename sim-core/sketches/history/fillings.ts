@@ -1,6 +1,6 @@
 /** The candidates for a history's blanks: the values that its calls could produce in any order. */
 import { getItem } from '../../base/checked.ts';
-import type { Call, Filling, History, Term } from './history.ts';
+import type { Call, Filling, History, Term } from '../notation/history.ts';
 import { calculate, EMPTY, isInteger } from './terms.ts';
 import { returnsBoolean } from './values.ts';
 

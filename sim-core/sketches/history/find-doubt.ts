@@ -1,9 +1,9 @@
 /** Whether a history's answers depend on the editor that shows it. */
-import type { SketchMistake } from '../rows.ts';
+import type { SketchMistake } from '../notation/rows.ts';
 import { toHistoryFile } from './convert.ts';
 import { decideLinearizable } from './decide.ts';
 import { listFillings } from './fillings.ts';
-import type { History } from './history.ts';
+import type { History } from '../notation/history.ts';
 
 /** Only linearizability depends on the time between rows. An unknown answer is in no doubt. */
 export function findDoubt(history: History): SketchMistake | null {

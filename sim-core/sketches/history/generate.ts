@@ -3,13 +3,19 @@
  * history that no stronger store could produce.
  */
 import { getItem } from '../../base/checked.ts';
-import type { Dice, Level } from '../dice.ts';
+import type { Dice, Level } from '../notation/dice.ts';
 import { toHistoryFile } from './convert.ts';
 import { decideLinearizable } from './decide.ts';
 import { layOutCalls, MARGIN, planCalls, shuffle, simulate } from './draft.ts';
 import type { DraftCall, Plan } from './draft.ts';
 import { listFillings } from './fillings.ts';
-import { CONSISTENCIES, type Call, type Consistency, type History, type Term } from './history.ts';
+import {
+  CONSISTENCIES,
+  type Call,
+  type Consistency,
+  type History,
+  type Term,
+} from '../notation/history.ts';
 import { decideFilling, hasDisagreement } from './outcomes.ts';
 
 /** The strongest model that allows the history, if any. */

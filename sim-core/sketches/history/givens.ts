@@ -1,6 +1,6 @@
 /** The assumptions of a history's question. They depend on its form, and never on its answers. */
-import { formatList } from '../../base/format.ts';
-import type { History } from './history.ts';
+import { formatList } from '../../base/text/format.ts';
+import type { History } from '../notation/history.ts';
 import { hasImplicitTimes } from './listed-rows.ts';
 import { asksCausal } from './outcomes.ts';
 import { listSharedColumns } from './shared-columns.ts';

@@ -2,7 +2,7 @@
  * Rows that only list their calls. Their columns count as real time like any others, but the author
  * may have meant only the order within each row.
  */
-import type { History } from './history.ts';
+import type { History } from '../notation/history.ts';
 import type { TypedCall } from './scan-row.ts';
 
 /** True if an answer can depend on times that only the places of the calls' texts give. */

@@ -1,5 +1,5 @@
 /** The names that courses and textbooks give to the operations of a history. */
-import type { Operation } from './history.ts';
+import type { Operation } from '../notation/history.ts';
 
 const NAMES: { readonly [Name in Operation]: readonly string[] } = {
   read: ['r', 'rd', 'read', 'get', 'load'],

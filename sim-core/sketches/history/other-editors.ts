@@ -3,13 +3,13 @@
  * so they may show the calls in another order than the author saw.
  */
 import { getItem } from '../../base/checked.ts';
-import { formatList } from '../../base/format.ts';
-import { quoted } from '../../base/quoted.ts';
-import { CLUSTER } from '../plain-line.ts';
-import { reject } from '../rows.ts';
+import { formatList } from '../../base/text/format.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { CLUSTER } from '../notation/plain-line.ts';
+import { reject } from '../notation/rows.ts';
 import { nameCalls } from './call-names.ts';
 import { createRuler, measureCall, precedes } from './columns.ts';
-import type { History, Interval, OtherView } from './history.ts';
+import type { History, Interval, OtherView } from '../notation/history.ts';
 import type { TypedCall } from './scan-row.ts';
 import { CELL_WIDTH, isEastAsian, measure, USUAL_DISPLAY, type Display } from './widths.ts';
 

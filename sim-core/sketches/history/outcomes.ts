@@ -3,7 +3,7 @@ import type { CausalDefinitions } from '../../checkers/causal/definitions.ts';
 import { toHistoryFile } from './convert.ts';
 import { decideCausal, decideLinearizable, decideSequential, toCausalVerdict } from './decide.ts';
 import type { Verdict } from './decide.ts';
-import type { Consistency, Filling, History } from './history.ts';
+import type { Consistency, Filling, History } from '../notation/history.ts';
 
 export interface Outcome {
   readonly filling: Filling;

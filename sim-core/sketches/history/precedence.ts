@@ -4,7 +4,7 @@
  */
 import { getItem } from '../../base/checked.ts';
 import { precedes } from './columns.ts';
-import type { Consistency, Filling, History } from './history.ts';
+import type { Consistency, Filling, History } from '../notation/history.ts';
 import { evaluate } from './terms.ts';
 
 export class Precedences {

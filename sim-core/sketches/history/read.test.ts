@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseHistory } from '../../formats/exchange/history-file.ts';
 import { readSketch } from '../read.ts';
-import { splitRows } from '../rows.ts';
+import { splitRows } from '../notation/rows.ts';
 import { toHistoryFile, writeHistoryJson } from './convert.ts';
 import { isHistory } from './detect.ts';
 import { readText } from './testing/read-text.ts';

@@ -3,11 +3,11 @@
  * spans: `C1: |--Wx1--|  |--Rx?--|`.
  */
 import { getItem } from '../../base/checked.ts';
-import { accept, findRepeatedName, isTooLong, reject, rejectLongName } from '../rows.ts';
-import type { Row, SketchResult } from '../rows.ts';
+import { accept, findRepeatedName, isTooLong, reject, rejectLongName } from '../notation/rows.ts';
+import type { Row, SketchResult } from '../notation/rows.ts';
 import { chooseModel } from './choose-model.ts';
 import { createRuler, measureCall, type Ruler } from './columns.ts';
-import type { Call, History, Term } from './history.ts';
+import type { Call, History, Term } from '../notation/history.ts';
 import { warnOfListedRows } from './listed-rows.ts';
 import { findOperation, isCompactCall } from './names.ts';
 import { listOtherViews } from './other-editors.ts';

@@ -1,5 +1,5 @@
 /** Remarks at the end of a history's row: `# lost`, `// lost` and `(after a timeout)`. */
-import type { Row } from '../rows.ts';
+import type { Row } from '../notation/rows.ts';
 import { findOperation, isCompactCall } from './names.ts';
 
 /** Words in brackets after a gap. The group is the first of them. */

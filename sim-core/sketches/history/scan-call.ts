@@ -1,8 +1,8 @@
 /** Scanner of one call, in the notations that courses use: `Wx1`, `r(x) -> 1`, `q.enq(a)`. */
-import { quoted } from '../../base/quoted.ts';
-import { accept, EMOJI, type Row, type SketchResult, type Word } from '../rows.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, EMOJI, type Row, type SketchResult, type Word } from '../notation/rows.ts';
 import type { Cursor } from './cursor.ts';
-import type { Operation } from './history.ts';
+import type { Operation } from '../notation/history.ts';
 import { findOperation, isCompactCall, isStackOperation } from './names.ts';
 
 /** The words of a call. Which of them is the key depends on the operation. */

@@ -1,6 +1,6 @@
 /** Scanner of a history's row. It finds each call, and the characters that the call spans. */
-import { quoted } from '../../base/quoted.ts';
-import { accept, type Row, type SketchResult, type Word } from '../rows.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, type Row, type SketchResult, type Word } from '../notation/rows.ts';
 import { Cursor } from './cursor.ts';
 import { findOperation } from './names.ts';
 import { END_OF_ROW_NAME, scanCall, scanSignedResult, type CallWords } from './scan-call.ts';

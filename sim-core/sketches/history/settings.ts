@@ -1,9 +1,9 @@
 /** The rows of a history that are not processes: `ask: causal` and `initial: x=1 y=2`. */
-import { quoted } from '../../base/quoted.ts';
-import { accept, isSetting, listWords, reject } from '../rows.ts';
-import type { Row, SketchResult, Word } from '../rows.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, isSetting, listWords, reject } from '../notation/rows.ts';
+import type { Row, SketchResult, Word } from '../notation/rows.ts';
 import { Cursor } from './cursor.ts';
-import { CONSISTENCIES, type Consistency, type ModelName } from './history.ts';
+import { CONSISTENCIES, type Consistency, type ModelName } from '../notation/history.ts';
 import { VALUE } from './scan-call.ts';
 import type { ShapedCall } from './shape.ts';
 import { isInteger } from './terms.ts';

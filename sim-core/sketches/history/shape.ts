@@ -1,6 +1,6 @@
 /** The roles of a call's words. The `1` of `R(1)` is a result, and that of `R(1)=a` is a key. */
-import { accept, reject, type SketchResult, type Word } from '../rows.ts';
-import type { Operation } from './history.ts';
+import { accept, reject, type SketchResult, type Word } from '../notation/rows.ts';
+import type { Operation } from '../notation/history.ts';
 import { EXAMPLES } from './names.ts';
 import { isAcknowledgement } from './scan-call.ts';
 import type { TypedCall } from './scan-row.ts';

@@ -7,7 +7,7 @@ import { nameCalls } from './call-names.ts';
 import { toHistoryFile } from './convert.ts';
 import { decideLinearizable } from './decide.ts';
 import { listFillings } from './fillings.ts';
-import type { Call, History } from './history.ts';
+import type { Call, History } from '../notation/history.ts';
 
 /** Each pair that is tried costs a check. */
 const MAX_TRIED_PAIRS = 3;

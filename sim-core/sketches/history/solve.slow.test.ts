@@ -1,8 +1,8 @@
 /** The keys of generated and of random histories, against an oracle that tries every order. */
 import { describe, expect, test } from 'vitest';
 import { chooseShare } from '../../testing/depth.ts';
-import { listCells, type Cell } from '../answer-key.ts';
-import { createDice, LEVELS, type Dice } from '../dice.ts';
+import { listCells, type Cell } from '../notation/answer-key.ts';
+import { createDice, LEVELS, type Dice } from '../notation/dice.ts';
 import { generateSketch } from '../generate.ts';
 import * as oracle from './testing/oracle.ts';
 import type { OracleCall } from './testing/oracle.ts';

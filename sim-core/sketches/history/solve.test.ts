@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { listCells } from '../answer-key.ts';
+import { listCells } from '../notation/answer-key.ts';
 import { listAnswers, solveText } from './testing/read-text.ts';
 
 const listReasons = (...rows: string[]) => listCells(solveText(...rows)).map((one) => one.reason);

@@ -1,14 +1,19 @@
 /** The answer key of a sketched history: the models that allow it, or its blanks' values. */
 import { getItem } from '../../base/checked.ts';
-import { formatList } from '../../base/format.ts';
-import type { AnswerKey, Cell } from '../answer-key.ts';
+import { formatList } from '../../base/text/format.ts';
+import type { AnswerKey, Cell } from '../notation/answer-key.ts';
 import { nameCalls } from './call-names.ts';
 import { toHistoryFile } from './convert.ts';
 import { toViolation } from './decide.ts';
 import { explainVerdict } from './explain.ts';
 import { listFillings } from './fillings.ts';
 import { listGivens } from './givens.ts';
-import { CONSISTENCIES, type Consistency, type Filling, type History } from './history.ts';
+import {
+  CONSISTENCIES,
+  type Consistency,
+  type Filling,
+  type History,
+} from '../notation/history.ts';
 import { asksCausal, decideFillings, hasDisagreement, type Outcome } from './outcomes.ts';
 import { formatValue } from './terms.ts';
 

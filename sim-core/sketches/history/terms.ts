@@ -1,5 +1,5 @@
 /** The values and labels of a sketched history's calls, with or without values for the blanks. */
-import type { Call, Filling, Operation, Operator, Term } from './history.ts';
+import type { Call, Filling, Operation, Operator, Term } from '../notation/history.ts';
 
 /** The result of a dequeue that finds no value. */
 export const EMPTY = 'empty';

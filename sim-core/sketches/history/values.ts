@@ -1,7 +1,7 @@
 /** Reader of a history's arguments and results: values, blanks such as `?a`, and `a+1`. */
-import { quoted } from '../../base/quoted.ts';
-import { accept, reject, type Row, type SketchResult, type Word } from '../rows.ts';
-import type { ModelName, Operation, Term } from './history.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, reject, type Row, type SketchResult, type Word } from '../notation/rows.ts';
+import type { ModelName, Operation, Term } from '../notation/history.ts';
 import type { ShapedCall } from './shape.ts';
 import { EMPTY, isInteger } from './terms.ts';
 

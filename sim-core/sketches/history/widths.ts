@@ -3,8 +3,8 @@
  * takes two columns, and a combining mark none. Editors differ on tabs and on some characters.
  */
 import { eastAsianWidth, eastAsianWidthType } from 'get-east-asian-width';
-import { CLUSTER } from '../plain-line.ts';
-import { MAX_SKETCH_LENGTH } from '../rows.ts';
+import { CLUSTER } from '../notation/plain-line.ts';
+import { MAX_SKETCH_LENGTH } from '../notation/rows.ts';
 
 /** One editor's choices. */
 export interface Display {

@@ -1,7 +1,7 @@
 /** Who can win an election now, and who can lead in any continuation of the run. */
-import { majoritySize } from '../../base/integers.ts';
+import { majoritySize } from '../../base/random/integers.ts';
 import { getItem } from '../../base/checked.ts';
-import { compareLogs, countShared, HOLE, type Log, type Logs } from './logs.ts';
+import { compareLogs, countShared, HOLE, type Log, type Logs } from '../notation/logs.ts';
 
 export interface Election {
   /** Both are positions in `servers`. A server that is down is in neither. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { byDepth } from '../../testing/depth.ts';
-import { createDice, LEVELS, type Level } from '../dice.ts';
+import { createDice, LEVELS, type Level } from '../notation/dice.ts';
 import { generateLogs } from './generate.ts';
 import { getAnswers, getCells, toLogs } from './testing/examples.ts';
 

@@ -2,11 +2,11 @@
  * Generator of Raft logs. A small simulation takes legal steps, so its logs are possible. One
  * mutation of such logs gives impossible ones.
  */
-import { majoritySize } from '../../base/integers.ts';
+import { majoritySize } from '../../base/random/integers.ts';
 import { getItem } from '../../base/checked.ts';
-import type { Dice, Level } from '../dice.ts';
+import type { Dice, Level } from '../notation/dice.ts';
 import { canWin, findSafety, holdElection } from './elections.ts';
-import { countShared, isPrefix, TOPICS, type Log, type Logs } from './logs.ts';
+import { countShared, isPrefix, TOPICS, type Log, type Logs } from '../notation/logs.ts';
 import { judgeLogs, type Breach } from './rules.ts';
 
 interface Size {

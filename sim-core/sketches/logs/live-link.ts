@@ -5,9 +5,9 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import { writeLink } from '../../spec/link.ts';
 import { MAX_TEXT_LENGTH } from '../../spec/typed-text.ts';
-import { splitRows } from '../rows.ts';
+import { splitRows } from '../notation/rows.ts';
 import { holdElection } from './elections.ts';
-import { getLatestTerm, type Log, type Logs } from './logs.ts';
+import { getLatestTerm, type Log, type Logs } from '../notation/logs.ts';
 import { readLogs } from './read.ts';
 import { judgeLogs } from './rules.ts';
 

@@ -1,10 +1,10 @@
 /** The key against brute force. `scenarios/raft/live/from-logs.slow.test.ts` checks the votes. */
 import { expect, test } from 'vitest';
 import { byDepth, chooseShare } from '../../testing/depth.ts';
-import { LEVELS } from '../dice.ts';
+import { LEVELS } from '../notation/dice.ts';
 import { generateSketch } from '../generate.ts';
 import { findSafety } from './elections.ts';
-import type { Logs } from './logs.ts';
+import type { Logs } from '../notation/logs.ts';
 import { judgeLogs } from './rules.ts';
 import { tellRun } from './tell-run.ts';
 import { countSafe, listHistories, toCluster, toKey } from './testing/brute-force.ts';

@@ -9,7 +9,7 @@
  */
 import { getItem } from '../../base/checked.ts';
 import { canWin } from './elections.ts';
-import { compareLogs, getLastTerm, isPrefix, type Log, type Logs } from './logs.ts';
+import { compareLogs, getLastTerm, isPrefix, type Log, type Logs } from '../notation/logs.ts';
 
 /** An election that the logs require, and that no server could have won. */
 export interface LostElection {

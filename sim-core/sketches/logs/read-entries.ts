@@ -2,10 +2,10 @@
  * Reader of the entries in a row of logs. An entry is a term (`2`, `t2`), a term with a command
  * (`2:x`, `(2,x)`), or a term with its index in either order (`3.2`, `<3,2>`, `<2,3,x>`).
  */
-import { quoted } from '../../base/quoted.ts';
-import { accept, reject, rejectLongName, isTooLong } from '../rows.ts';
-import type { Row, SketchResult, Word } from '../rows.ts';
-import { MAX_ENTRIES, MAX_NUMBER } from './logs.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, reject, rejectLongName, isTooLong } from '../notation/rows.ts';
+import type { Row, SketchResult, Word } from '../notation/rows.ts';
+import { MAX_ENTRIES, MAX_NUMBER } from '../notation/logs.ts';
 
 export interface TypedEntry {
   /** The position in the row's text. */

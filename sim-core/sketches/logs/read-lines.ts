@@ -1,7 +1,7 @@
 /** What surrounds the rows of logs on a line: a comment, a full stop, and semicolons. */
-import { quoted } from '../../base/quoted.ts';
-import { nameRow, reject, type Row, type SketchResult } from '../rows.ts';
-import { MAX_SERVERS } from './logs.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { nameRow, reject, type Row, type SketchResult } from '../notation/rows.ts';
+import { MAX_SERVERS } from '../notation/logs.ts';
 
 /** A comment has a word, unlike `index # 1 2` and the command `x <- 3`. */
 const COMMENT =

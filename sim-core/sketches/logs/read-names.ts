@@ -1,7 +1,7 @@
 /** Checks that each row of logs is meant as a server, because every server changes the majority. */
-import { majoritySize } from '../../base/integers.ts';
-import { quoted } from '../../base/quoted.ts';
-import { listWords, reject, type Row, type SketchResult } from '../rows.ts';
+import { majoritySize } from '../../base/random/integers.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { listWords, reject, type Row, type SketchResult } from '../notation/rows.ts';
 
 /** Names that are not a server's, in lower case and without separators, and what to do instead. */
 const KEYWORDS: readonly (readonly [RegExp, string])[] = [

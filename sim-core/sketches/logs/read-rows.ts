@@ -1,5 +1,5 @@
 /** Classification of the rows of sketched logs: servers, a header of indices, and settings. */
-import { isSetting, listWords, type Row, type Word } from '../rows.ts';
+import { isSetting, listWords, type Row, type Word } from '../notation/rows.ts';
 import { splitLine } from './read-lines.ts';
 
 export interface ServerRow extends Row {

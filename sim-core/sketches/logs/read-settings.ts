@@ -1,9 +1,9 @@
 /** Reader of what a sketch says about its logs: the leader, the term, crashes and questions. */
-import { formatAlternatives } from '../../base/format.ts';
-import { quoted } from '../../base/quoted.ts';
-import { accept, isSetting, listWords, reject } from '../rows.ts';
-import type { Row, SketchResult, Word } from '../rows.ts';
-import { MAX_NUMBER, TOPICS, type Topic } from './logs.ts';
+import { formatAlternatives } from '../../base/text/format.ts';
+import { quoted } from '../../base/text/quoted.ts';
+import { accept, isSetting, listWords, reject } from '../notation/rows.ts';
+import type { Row, SketchResult, Word } from '../notation/rows.ts';
+import { MAX_NUMBER, TOPICS, type Topic } from '../notation/logs.ts';
 import { DOWN, TERM, type LogRows, type ServerRow } from './read-rows.ts';
 
 export interface Settings {

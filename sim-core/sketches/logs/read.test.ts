@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createDice } from '../dice.ts';
+import { createDice } from '../notation/dice.ts';
 import { readSketch } from '../read.ts';
-import { splitRows } from '../rows.ts';
-import { MAX_ENTRIES, MAX_SERVERS } from './logs.ts';
+import { splitRows } from '../notation/rows.ts';
+import { MAX_ENTRIES, MAX_SERVERS } from '../notation/logs.ts';
 import { isLogs, readLogs } from './read.ts';
 import { solveLogs } from './solve.ts';
 import { toLogs } from './testing/examples.ts';

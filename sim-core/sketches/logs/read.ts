@@ -1,8 +1,8 @@
 /** Reader of sketched Raft logs, such as `S1: 1 1 3`. */
 import { getItem } from '../../base/checked.ts';
-import { accept, findRepeatedName, isSetting, reject, rejectLongName } from '../rows.ts';
-import { isTooLong, type Row, type SketchResult } from '../rows.ts';
-import { HOLE, MAX_SERVERS, TOPICS, type Logs } from './logs.ts';
+import { accept, findRepeatedName, isSetting, reject, rejectLongName } from '../notation/rows.ts';
+import { isTooLong, type Row, type SketchResult } from '../notation/rows.ts';
+import { HOLE, MAX_SERVERS, TOPICS, type Logs } from '../notation/logs.ts';
 import { hasTuples, readEntries, type TypedEntry } from './read-entries.ts';
 import { findJoinedLogs, warnOfComments } from './read-lines.ts';
 import { findKeyword, warnOfOddNames } from './read-names.ts';

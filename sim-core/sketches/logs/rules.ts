@@ -1,11 +1,11 @@
 /** Whether Raft can produce given logs, and if not, the rule that they break. */
-import { majoritySize } from '../../base/integers.ts';
+import { majoritySize } from '../../base/random/integers.ts';
 import { getItem } from '../../base/checked.ts';
-import { count, formatList } from '../../base/format.ts';
-import { quoted } from '../../base/quoted.ts';
+import { count, formatList } from '../../base/text/format.ts';
+import { quoted } from '../../base/text/quoted.ts';
 import { canWin } from './elections.ts';
-import { compareLogs, countShared, getLastTerm, HOLE } from './logs.ts';
-import type { Log, Logs, Place } from './logs.ts';
+import { compareLogs, countShared, getLastTerm, HOLE } from '../notation/logs.ts';
+import type { Log, Logs, Place } from '../notation/logs.ts';
 import { findOrigin, type LostElection } from './origins.ts';
 import { describeEnd, describeEntry, nameServer, nameServers } from './words.ts';
 

@@ -1,12 +1,12 @@
 /** The answer key of sketched Raft logs. Its questions do not depend on their answers. */
-import { majoritySize } from '../../base/integers.ts';
+import { majoritySize } from '../../base/random/integers.ts';
 import { getItem } from '../../base/checked.ts';
-import { count, formatList } from '../../base/format.ts';
-import type { AnswerKey, Cell, Question, QuestionRow } from '../answer-key.ts';
+import { count, formatList } from '../../base/text/format.ts';
+import type { AnswerKey, Cell, Question, QuestionRow } from '../notation/answer-key.ts';
 import { findSafety, holdElection, listFutureLeaders } from './elections.ts';
 import type { Election, Threat } from './elections.ts';
-import { countShared, getLastTerm } from './logs.ts';
-import type { Log, Logs, Topic } from './logs.ts';
+import { countShared, getLastTerm } from '../notation/logs.ts';
+import type { Log, Logs, Topic } from '../notation/logs.ts';
 import { judgeLogs, judgeSome, type Verdict } from './rules.ts';
 import { tellRun } from './tell-run.ts';
 import { describeEnd, describeEntry, nameServer, nameServers } from './words.ts';

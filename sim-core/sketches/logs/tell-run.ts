@@ -1,9 +1,9 @@
 /** The account of a run of Raft that produces given logs: one sentence for each leader. */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import { canWin } from './elections.ts';
-import { compareLogs, countShared, getLastTerm, type Log, type Logs } from './logs.ts';
+import { compareLogs, countShared, getLastTerm, type Log, type Logs } from '../notation/logs.ts';
 import { findOrigin, type Reign } from './origins.ts';
 import { nameServer, nameServers } from './words.ts';
 

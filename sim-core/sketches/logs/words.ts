@@ -1,7 +1,7 @@
 /** Phrases about sketched logs. */
 import { getItem } from '../../base/checked.ts';
-import { formatList } from '../../base/format.ts';
-import { getLastTerm, type Log, type Logs } from './logs.ts';
+import { formatList } from '../../base/text/format.ts';
+import { getLastTerm, type Log, type Logs } from '../notation/logs.ts';
 
 export function nameServer({ servers }: Logs, server: number): string {
   return getItem(servers, server).name;

@@ -2,11 +2,11 @@
  * The checks of a submission. Each goes on until it finds a violation, reaches its limit, or
  * has used its share of the budget.
  */
-import { CALLS_RETURN } from '../../base/calls-return.ts';
+import { CALLS_RETURN } from '../../conventions/calls-return.ts';
 import type { Computation } from '../../base/computation.ts';
-import { formatNumber } from '../../base/format.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
-import type { Verdict } from '../../checkers/claim.ts';
+import { formatNumber } from '../../base/text/format.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
 import type { GuidedTask } from '../../explore/guided/plan.ts';
 import { searchGuided } from '../../explore/guided/search.ts';
 import { listTargets } from '../../explore/guided/targets.ts';
@@ -15,16 +15,16 @@ import {
   getModel,
   toModelSpec,
   type FoundSteps,
-} from '../../explore/search-protocol.ts';
-import { searchStates } from '../../explore/states/search.ts';
+} from '../../explore/exhaustive/search-protocol.ts';
+import { searchStates } from '../../explore/exhaustive/search.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
 import type { SearchOptions, SearchReport } from '../../reports/search.ts';
-import { toSeedSpec } from '../../run/example.ts';
+import { toSeedSpec } from '../../run/steps/example.ts';
 import { createSeedRunner, getExceededBound, run } from '../../run/run.ts';
-import { findSteps, withSteps } from '../../run/steps.ts';
-import { withTimedExample } from '../../run/timed/example.ts';
+import { findSteps, withSteps } from '../../spec/steps.ts';
+import { withTimedExample } from '../../run/steps/timed-example.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Budget } from './budget.ts';
 

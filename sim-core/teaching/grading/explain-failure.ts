@@ -1,16 +1,16 @@
 /** Turns a failing run into a sentence and a minimal counterexample. */
 import type { Computation } from '../../base/computation.ts';
-import type { Verdict } from '../../checkers/claim.ts';
-import { startMinimizing } from '../../explore/minimize.ts';
-import { EVENTS_PER_ADVANCE } from '../../explore/shrink.ts';
+import type { Verdict } from '../../checkers/claims/claim.ts';
+import { startMinimizing } from '../../explore/shrink/minimize.ts';
+import { EVENTS_PER_ADVANCE } from '../../explore/shrink/shrink.ts';
 import { describeShortest } from '../../explore/shrink-protocol.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { MinimizeReport, SearchOptions } from '../../reports/search.ts';
-import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
-import { replayExample } from '../../run/example.ts';
-import { extractSteps } from '../../run/extract-steps.ts';
+import { describeSteps, openGuidedTrace } from '../../run/steps/describe-steps.ts';
+import { replayExample } from '../../run/steps/example.ts';
+import { extractSteps } from '../../run/steps/extract-steps.ts';
 import { run } from '../../run/run.ts';
-import { findSteps, isPerturbed, withSteps } from '../../run/steps.ts';
+import { findSteps, isPerturbed, withSteps } from '../../spec/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Failure, GradeOptions } from '../code-grade.ts';

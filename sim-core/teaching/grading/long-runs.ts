@@ -4,7 +4,7 @@
  * grows fourfold up to its maximum, so slow code gets as far as the budget allows, and no further.
  */
 import type { Computation } from '../../base/computation.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
+import { NO_ERRORS } from '../../conventions/no-errors.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { GradeOptions } from '../code-grade.ts';
 import { SECOND, type Budget } from './budget.ts';

@@ -1,9 +1,9 @@
 /** The shape of a fault descriptor. `descriptors.ts` collects one for each fault. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
-import type { EventKind, TraceEvent } from '../../kernel/event.ts';
+import type { EventKind, TraceEvent } from '../../kernel/events/event.ts';
 import type { Fault, FaultOfType } from '../../network/faults.ts';
 import type { Harm } from './harm.ts';
 import type { Voice } from './phrases.ts';

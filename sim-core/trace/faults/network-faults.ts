@@ -1,5 +1,5 @@
 /** Descriptors of the faults of links and of the whole network. */
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { formatTime } from '../../base/time.ts';
 import { describeRules } from '../../network/describe-rule.ts';

@@ -1,10 +1,10 @@
 /** Descriptors of the faults of nodes: their processes, clocks and disks. */
-import { getFields } from '../../base/fields.ts';
-import { formatList } from '../../base/format.ts';
+import { getFields } from '../../base/text/fields.ts';
+import { formatList } from '../../base/text/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { formatRoundedTime, formatTime } from '../../base/time.ts';
-import { readCrash } from '../../kernel/event.ts';
+import { readCrash } from '../../kernel/events/event.ts';
 import { formatRange } from '../../network/describe-rule.ts';
 import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../../network/faults.ts';
 import { describeSkipped } from '../user-events.ts';

@@ -1,6 +1,6 @@
 /** Phrases for the parts of a fault: its nodes, links, partition and unsynced writes. */
 import { unreachable } from '../../base/assert.ts';
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { THAT_NODE, THAT_PEER, type Command } from '../../network/faults.ts';
 import type { Partition, RandomPartition } from '../../network/partitions.ts';

@@ -1,5 +1,5 @@
 /** Phrases for a protocol's drawings. */
-import { formatList } from '../../base/format.ts';
+import { formatList } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
 import { readDrawing } from '../drawings.ts';
 

@@ -1,6 +1,6 @@
 /** Errors whose names in the modelled systems do not explain themselves, with their meanings. */
 import type { ERRNO } from '../../base/errno.ts';
-import { getOwn } from '../../base/fields.ts';
+import { getOwn } from '../../base/text/fields.ts';
 import type { Names } from '../guide.ts';
 
 const MEANINGS: Names & Readonly<Record<keyof typeof ERRNO, string>> = {

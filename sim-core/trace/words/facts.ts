@@ -1,10 +1,10 @@
 /**
  * The wording of facts, for stories, steps, transcripts and the page. The table has one entry for
- * each fact in `kernel/facts.ts`, in the present tense. A family's guide can replace an entry.
+ * each fact in `kernel/parts/facts.ts`, in the present tense. A family's guide can replace an entry.
  */
-import { getFields, getOwn, type Fields } from '../../base/fields.ts';
+import { getFields, getOwn, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { formatShortData } from '../../base/packed.ts';
+import { formatShortData } from '../../conventions/packed.ts';
 import { displayValues } from '../display-message.ts';
 import { describeDrawing } from './drawings.ts';
 import type { Fact, FactName } from '../event.ts';

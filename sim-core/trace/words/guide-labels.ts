@@ -1,5 +1,5 @@
 /** The labels that a guide's templates give a message. */
-import { getFields } from '../../base/fields.ts';
+import { getFields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { displayValues } from '../display-message.ts';
 import type { Trace } from '../trace.ts';

@@ -1,5 +1,5 @@
 /** Label templates, which a guide or a lesson gives for a message type or an operation. */
-import { isObject } from '../../base/fields.ts';
+import { isObject } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { formatBriefly } from '../display-message.ts';
 import type { LabelTemplates } from '../guide.ts';

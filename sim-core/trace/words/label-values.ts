@@ -1,7 +1,7 @@
 /** Values in the labels of a diagram. */
-import { isObject, type Fields } from '../../base/fields.ts';
+import { isObject, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { shorten } from '../../base/packed.ts';
+import { shorten } from '../../conventions/packed.ts';
 
 /** Longer values are truncated. The table and the inspector show them in full. */
 export const MAX_VALUE_LENGTH = 22;

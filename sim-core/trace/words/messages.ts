@@ -1,7 +1,7 @@
 /** Names of messages and timers. A sentence calls them what the diagram does. */
-import { getFields } from '../../base/fields.ts';
-import { formatWithFields } from '../../base/packed.ts';
-import type { TimerName } from '../../kernel/interventions.ts';
+import { getFields } from '../../base/text/fields.ts';
+import { formatWithFields } from '../../conventions/packed.ts';
+import type { TimerName } from '../../kernel/schedule/interventions.ts';
 import { describeMessage, type MessageName } from '../../network/interventions.ts';
 import { displayTimer } from '../display-message.ts';
 import type { DisplayNames } from '../guide.ts';

@@ -1,8 +1,8 @@
 /** The outcomes of operations, for stories and steps. A record is never spelt out. */
-import { getFields, isObject } from '../../base/fields.ts';
-import { count } from '../../base/format.ts';
+import { getFields, isObject } from '../../base/text/fields.ts';
+import { count } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';
-import { formatShortData } from '../../base/packed.ts';
+import { formatShortData } from '../../conventions/packed.ts';
 import { isLeftOpen } from '../event.ts';
 import type { DisplayEvent, Trace } from '../trace.ts';
 import { nameError } from './errors.ts';

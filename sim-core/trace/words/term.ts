@@ -1,5 +1,5 @@
 /** The name of a leader's term. */
-import { getOwn } from '../../base/fields.ts';
+import { getOwn } from '../../base/text/fields.ts';
 import type { Guide } from '../guide.ts';
 
 export function getTermName({ words }: Guide = {}, node = ''): string {

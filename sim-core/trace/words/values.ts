@@ -1,5 +1,5 @@
 /** Values in sentences: short, on one line, and without the syntax of JSON. */
-import { isObject, type Fields } from '../../base/fields.ts';
+import { isObject, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { formatBriefly, shortHash } from '../display-message.ts';
 

@@ -5,7 +5,7 @@
  * A handling is everything that one delivery, timer or command does on its node.
  */
 import { bisectLeft, group } from 'd3-array';
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../ui/page/memoize.ts';

@@ -4,7 +4,7 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../axis/view.ts';
 import { isBroadcast, type Message } from './exchanges.ts';
 import { overlaps } from './overview.ts';
-import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { formatTimes } from '../../../../sim-core/base/text/format.ts';
 
 export interface Repeats {
   /** The number of sends in view, including those that are drawn. */

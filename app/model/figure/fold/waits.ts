@@ -1,5 +1,5 @@
 /** Folded waits. A node that acts on a folded reply would seem to act for no reason. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { listEarlierVotes, type Message } from './exchanges.ts';
 

@@ -1,5 +1,5 @@
 /** Label of a log entry. A value is quoted, so that it cannot be read as a term or an index. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { formatCommand, formatEntryName, formatMembershipChange } from '../../text/format-data.ts';
 import { read } from '../../shapes/shape.ts';

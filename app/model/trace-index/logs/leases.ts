@@ -2,7 +2,7 @@
  * Leader leases. Leases held by nodes that are not leader are omitted, because the state bands on
  * their lanes already show them.
  */
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import type { Intervals } from '../../axis/intervals.ts';
 import { indexByTime } from '../resources.ts';

@@ -3,7 +3,7 @@
  * crashes before the entry is on disk, or if the server installs a conflicting snapshot. Computed
  * once per run.
  */
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../ui/page/memoize.ts';

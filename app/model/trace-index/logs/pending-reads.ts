@@ -2,7 +2,7 @@
  * Pending reads. A leader may serve a read from its own state once a majority has acknowledged a
  * heartbeat round sent after the read arrived (Ongaro's thesis, section 6.4).
  */
-import { formatList, count } from '../../../../sim-core/base/format.ts';
+import { formatList, count } from '../../../../sim-core/base/text/format.ts';
 import type { ServerState } from '../../shapes/raft.ts';
 import { getAwaitedRounds } from './read-rounds.ts';
 

@@ -1,5 +1,5 @@
 /** All servers' logs at one story step, with the details that Figure 8 of the Raft paper shows. */
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { findInputRange } from '../changes.ts';
 import { logTableAt, type LogCell } from './log-table.ts';

@@ -2,7 +2,7 @@
  * Wait-for graph at one moment. A party can wait for a resource that another party holds, for
  * another party's reply, or behind another party's request.
  */
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import {
   WaitForGraph,
   type Cycle,

@@ -1,5 +1,5 @@
 /** Descriptions of a wait-for graph. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { ResourceRequest } from '../../../../sim-core/checkers/waiting/wait-for.ts';
 import type { WaitsView } from './waits-at.ts';
 

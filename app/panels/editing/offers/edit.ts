@@ -1,7 +1,7 @@
 /** Edits that the user can make to a run. Each has a label and a list of interventions. */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
 import type { Fault, Intervention, Rule } from '../../../../sim-core/spec/spec.ts';
-import { stateIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
+import { stateIntervention } from '../../../../sim-core/lesson/words/describe-fault.ts';
 
 /** Duration of a temporary fault, such as a crash, a partition or dropped replies. */
 export const FAULT_DURATION = ms(50);

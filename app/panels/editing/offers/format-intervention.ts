@@ -1,6 +1,6 @@
 /** Intervention titles. This file keeps the descriptions of faults out of the first load. */
 import type { LinkKind } from '../../../../sim-core/spec/spec.ts';
-import { stateIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
+import { stateIntervention } from '../../../../sim-core/lesson/words/describe-fault.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { nameEditedMessage } from '../../../../sim-core/trace/words/messages.ts';
 import type { Intervention } from '../../../session/undo/history.ts';

@@ -1,5 +1,5 @@
 /** Edits of the whole network. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import type { RandomPartition, Intervention } from '../../../../sim-core/spec/spec.ts';
 import { edit, faultEdit, conditionsEdit, type Edit, type EditGroup } from './edit.ts';

@@ -1,6 +1,6 @@
 /** Long texts and long lists. Their start is shown, and the rest on request. */
 import { useState, type ReactNode } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { shorten } from '../../../model/text/shorten.ts';
 

@@ -3,7 +3,7 @@
  * event.
  */
 import { formatTime } from '../../../../sim-core/base/time.ts';
-import { formatData as formatPacked } from '../../../../sim-core/base/packed.ts';
+import { formatData as formatPacked } from '../../../../sim-core/conventions/packed.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { MessageSpan, Operation, TimerSpan } from '../../../../sim-core/trace/spans.ts';
 import { displayValues } from '../../../../sim-core/trace/display-message.ts';

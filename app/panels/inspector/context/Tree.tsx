@@ -3,7 +3,7 @@
  */
 import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { CLASS, formatClass, formatKey } from '../../../../sim-core/base/packed.ts';
+import { CLASS, formatClass, formatKey } from '../../../../sim-core/conventions/packed.ts';
 import type { DifferenceBranch } from '../../../model/trace-index/difference.ts';
 import { buildRows, type ListLengths, type ExpandedPaths, type ContextRow } from './rows.ts';
 import styles from './tree.module.css';

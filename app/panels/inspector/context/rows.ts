@@ -3,7 +3,7 @@
  * and its changed items. The cost therefore depends on what is visible, not on the size of the
  * context.
  */
-import { CLASS } from '../../../../sim-core/base/packed.ts';
+import { CLASS } from '../../../../sim-core/conventions/packed.ts';
 import type { DifferenceBranch } from '../../../model/trace-index/difference.ts';
 import { formatData } from '../../../model/text/format-data.ts';
 

@@ -1,6 +1,6 @@
 /** Dialog with the full state machine, including guards and actions, as a diagram and as text. */
 import { Dialog } from 'radix-ui';
-import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import type { StateDiagram } from '../../../../sim-core/run/display/inspect-machines.ts';
 import { Window } from '../../../ui/controls/Window.tsx';
 import { formatMachine } from './machine-text.ts';
 import { MachineWindow } from './MachineWindow.tsx';

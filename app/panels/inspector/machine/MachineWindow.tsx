@@ -1,6 +1,6 @@
 /** State machine viewport. Supports pan and zoom by pointer, buttons and keys. */
 import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
-import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import type { StateDiagram } from '../../../../sim-core/run/display/inspect-machines.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { capturePointer } from '../../../ui/page/capture-pointer.ts';
 import { useSize } from '../../../ui/page/use-size.ts';

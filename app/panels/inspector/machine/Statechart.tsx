@@ -1,7 +1,10 @@
 /** A node's statechart at one event, with one tab per part. The live screen has it too. */
 import { Tabs } from 'radix-ui';
 import { useMemo, useState } from 'react';
-import type { ExplainedStep, StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import type {
+  ExplainedStep,
+  StateDiagram,
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { findInputRange, partsAfter } from '../../../model/trace-index/changes.ts';

@@ -5,7 +5,7 @@ import type {
   StateDiagram,
   Microstep,
   ExplainedStep,
-} from '../../../../sim-core/run/inspect-machines.ts';
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import { formatState } from '../../../model/trace-index/changes.ts';
 import type { RuleUse } from '../source/find-rule.ts';
 import { formatAction, findState, formatTrigger } from './machine-text.ts';

@@ -1,7 +1,7 @@
 /** The transitions that an event caused in its node's parts, and the source of their rules. */
 import { lazy, Suspense, useState } from 'react';
 import { useStore } from 'zustand';
-import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import type { StateDiagram } from '../../../../sim-core/run/display/inspect-machines.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { findInputSteps } from '../../../model/trace-index/changes.ts';
 import { player } from '../../../session/player.ts';

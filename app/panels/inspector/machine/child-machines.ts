@@ -1,8 +1,8 @@
 /** The child machines that a node runs, which the inspector shows like its parts. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { toOwnData } from '../../../../sim-core/trace/display-message.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { listChildMachines } from '../../../../sim-core/trace/user-script.ts';
+import { listChildMachines } from '../../../../sim-core/trace/words/user-script.ts';
 import { findInputRange, formatState, type PartView } from '../../../model/trace-index/changes.ts';
 import { diffValues } from '../../../model/trace-index/difference.ts';
 

@@ -6,8 +6,8 @@ import type {
   StateDiagram,
   DiagramState,
   DiagramTransition,
-} from '../../../../sim-core/run/inspect-machines.ts';
-import { listMachines } from '../../../../sim-core/run/inspect-machines.ts';
+} from '../../../../sim-core/run/display/inspect-machines.ts';
+import { listMachines } from '../../../../sim-core/run/display/inspect-machines.ts';
 import { buildCluster } from '../../../../sim-core/run/run.ts';
 import {
   buildGraph,

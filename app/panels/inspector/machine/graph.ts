@@ -3,7 +3,7 @@
  * monospaced, so text can be measured without a DOM.
  */
 import type { ElkEdgeSection, ElkNode, ElkPoint } from 'elkjs/lib/elk-api.js';
-import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import type { StateDiagram } from '../../../../sim-core/run/display/inspect-machines.ts';
 import {
   groupArrows,
   buildBox,

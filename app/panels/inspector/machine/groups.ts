@@ -7,7 +7,7 @@ import type {
   StateDiagram,
   DiagramState,
   DiagramTransition,
-} from '../../../../sim-core/run/inspect-machines.ts';
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import { formatActions, formatGuard, formatTrigger } from './machine-text.ts';
 
 /**

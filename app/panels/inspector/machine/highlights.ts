@@ -3,7 +3,7 @@
  * transitions taken.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
+import type { ExplainedStep } from '../../../../sim-core/run/display/inspect-machines.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { isInTransit } from '../../../../sim-core/trace/event.ts';
 import { findInputRange } from '../../../model/trace-index/changes.ts';

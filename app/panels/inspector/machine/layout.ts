@@ -6,7 +6,7 @@
 import ELK from 'elkjs/lib/elk-api.js';
 import workerUrl from 'elkjs/lib/elk-worker.min.js?url';
 import { useEffect, useReducer } from 'react';
-import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import type { StateDiagram } from '../../../../sim-core/run/display/inspect-machines.ts';
 import { FetchError, trackPending } from '../../../ui/page/loads.ts';
 import { useReportError } from '../../../ui/failures/Section.tsx';
 import { buildGraph, buildScene, type MachineScene } from './graph.ts';

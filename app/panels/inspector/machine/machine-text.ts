@@ -4,7 +4,7 @@ import type {
   StateDiagram,
   DiagramState,
   DiagramTransition,
-} from '../../../../sim-core/run/inspect-machines.ts';
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import { formatTimerName } from '../../../model/text/format-data.ts';
 

@@ -1,5 +1,8 @@
 /** The part whose statechart stands for a node. */
-import type { DiagramState, NodeMachine } from '../../../../sim-core/run/inspect-machines.ts';
+import type {
+  DiagramState,
+  NodeMachine,
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import { findDiagram } from './queries.ts';
 
 /** Returns the part with the most states and transitions. Others mostly drive or serve that one. */

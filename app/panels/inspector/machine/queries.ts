@@ -7,7 +7,7 @@ import type {
   NodeMachine,
   ExplainedStep,
   StateDiagram,
-} from '../../../../sim-core/run/inspect-machines.ts';
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { useReportError } from '../../../ui/failures/Section.tsx';
 import { requestMachines, requestSteps, type PendingRequest } from '../../../session/client.ts';

@@ -1,5 +1,8 @@
 /** Rules that a step ran, and the choice of the rule whose source is shown first. */
-import type { StateDiagram, ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
+import type {
+  StateDiagram,
+  ExplainedStep,
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import type { RuleUse } from '../source/find-rule.ts';
 import { findState } from './machine-text.ts';
 

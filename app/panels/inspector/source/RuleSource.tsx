@@ -1,6 +1,6 @@
 /** Source of a rule with its comment. The line that declares the rule is highlighted. */
 import { use } from 'react';
-import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import type { StateDiagram } from '../../../../sim-core/run/display/inspect-machines.ts';
 import { findRule, type RuleUse } from './find-rule.ts';
 import { loadProtocolFiles } from './protocol-files.ts';
 import styles from './source.module.css';

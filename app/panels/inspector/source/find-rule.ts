@@ -4,7 +4,10 @@
  * machine. It then resolves the name where the rule is used, as TypeScript would. If that fails, it
  * searches the file's imports, nearest first.
  */
-import type { StateDiagram, DiagramState } from '../../../../sim-core/run/inspect-machines.ts';
+import type {
+  StateDiagram,
+  DiagramState,
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 
 /** File contents by path, relative to the protocols folder. */

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { loadTrustedScenario } from '../../../../sim-core/authoring/source/load-trusted.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { listMachines } from '../../../../sim-core/run/inspect-machines.ts';
+import { listMachines } from '../../../../sim-core/run/display/inspect-machines.ts';
 import { buildCluster } from '../../../../sim-core/run/run.ts';
 import { unwrap } from '../../../../scenarios/shared/live/testing/play.ts';
 import { listEventButtons } from './event-buttons.ts';

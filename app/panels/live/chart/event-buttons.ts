@@ -1,7 +1,7 @@
 /** The buttons for a machine's events, and which of them its present state accepts. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
-import { listChildMachines } from '../../../../sim-core/trace/user-script.ts';
+import type { StateDiagram } from '../../../../sim-core/run/display/inspect-machines.ts';
+import { listChildMachines } from '../../../../sim-core/trace/words/user-script.ts';
 import { listPaths } from '../../inspector/machine/highlights.ts';
 import type { Item } from '../menus.ts';
 

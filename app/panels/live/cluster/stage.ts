@@ -10,7 +10,7 @@ import type { Stage } from '../../topology/scene/scene.ts';
 import type { Layout } from '../../topology/scene/seats.ts';
 import type { Present } from './plan.ts';
 import { adaptToRing, listHours } from '../../topology/scene/ring-looks.ts';
-import { getOwn } from '../../../../sim-core/base/fields.ts';
+import { getOwn } from '../../../../sim-core/base/text/fields.ts';
 
 export function createLiveStage({ run, moment, ring }: Present, layout: Layout): Stage {
   const { trace, spans } = run;

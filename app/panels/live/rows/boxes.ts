@@ -2,7 +2,7 @@
  * The live timeline's calls, states, waits and partitions. Each text stays at one end of its box.
  */
 import { cross } from 'd3-array';
-import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { formatTimes } from '../../../../sim-core/base/text/format.ts';
 import { asPartition, separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import { getTermName } from '../../../../sim-core/trace/words/term.ts';

@@ -3,7 +3,7 @@
  * A view that only brings heartbeats keeps the figure of the view before it.
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { LiveEpisode, LiveView } from '../../../../sim-core/run/live/view.ts';
 import { openTrace, type Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeScale } from '../../../model/axis/axis.ts';

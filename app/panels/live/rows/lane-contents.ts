@@ -1,6 +1,6 @@
 /** What lies on the live timeline's lanes: states, jobs, watches and the latest key's values. */
 import { indexByTime } from '../../../model/trace-index/resources.ts';
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
 import { findValueIntervals } from '../../../../sim-core/trace/value-intervals.ts';
 import type { ValueInterval as Stored } from '../../../../sim-core/trace/value-intervals.ts';

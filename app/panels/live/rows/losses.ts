@@ -1,5 +1,5 @@
 /** Lost and held messages in the live timeline: their reasons, and the crosses of folded tries. */
-import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { formatTimes } from '../../../../sim-core/base/text/format.ts';
 import { boxAround, type Label, type Point } from '../../../model/canvas/geometry.ts';
 import { findFirst } from '../../../model/canvas/label-placer.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';

@@ -3,8 +3,8 @@
  * messages and repeated losses. A message in flight is drawn only if its arrival cannot change
  * that, so no arrow is taken back.
  */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { asPartition, separates } from '../../../../sim-core/spec/spec.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';

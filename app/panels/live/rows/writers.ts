@@ -2,7 +2,7 @@
  * Writers in a tree of brokers. While one client watches and another only commits, the commits'
  * way to the watcher matters, and their way back to the writer is folded.
  */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { RunWindow } from '../../../model/axis/window.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
 import { isEditedByUser } from '../../../model/figure/fold/rule.ts';

@@ -1,5 +1,5 @@
 /** The state of a job ring: each member's jobs, and the progress of all jobs. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { getJobState, type JobState } from '../../systems/ring/dial.ts';
 import type { Job, JobRing, MemberView } from '../../systems/ring/job-ring.ts';
 import { describeJob, formatSilence } from '../../systems/ring/ring-text.ts';

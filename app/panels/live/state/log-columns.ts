@@ -8,7 +8,7 @@
  *     S1   12 entries   no-op   x=3
  *     S3   12 entries   x=2     x=2 ×10
  */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 
 export interface Log {

@@ -1,5 +1,5 @@
 /** The state of servers that replicate a log. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { listHighestApplied } from '../../../../sim-core/run/live/applied.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';

@@ -1,5 +1,5 @@
 /** The state of clients: the outcome of each one's latest call. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { findMeaning } from '../../../../sim-core/trace/words/errors.ts';

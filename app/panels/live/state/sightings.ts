@@ -2,7 +2,7 @@
  * The values of a key that a KVS client has received. A broker's `observed` fact only says that a
  * notification was sent, so this file also needs the client's own facts or state.
  */
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { ClientWatches } from '../../../../scenarios/shared/shown-data.ts';
 import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';

@@ -1,5 +1,5 @@
 /** The state of Flux's KVS: the values of one key that were stored, and those that clients saw. */
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import type { Moment, NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';

@@ -2,7 +2,7 @@
 import { drawLabel } from '../../../model/canvas/brush.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
 import type { Step } from '../../../model/figure/steps.ts';
-import { stripMarkup } from '../../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../../sim-core/base/text/strip-markup.ts';
 import { STEP_RADIUS, steps as discs, type StepMark } from '../../../timeline/marks/steps.ts';
 import type { ImageExtras } from './image-extras.ts';
 import { TEXT_STYLES, wrapText } from './image-text.ts';

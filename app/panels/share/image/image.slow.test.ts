@@ -1,7 +1,7 @@
 /** Exported images, with and without title and legend. */
 import { expect, it } from 'vitest';
 import { listSteps } from '../../../model/figure/steps.ts';
-import { stripMarkup } from '../../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../../sim-core/base/text/strip-markup.ts';
 import { layOutStepList } from './image-steps.ts';
 import { getRowAssignment } from '../../../timeline/plot/rows.ts';
 import { getTraceIndex } from '../../../model/trace-index/trace-index.ts';

@@ -4,7 +4,7 @@ import { CATALOGUE } from '../../../../scenarios/catalogue.ts';
 import { textWidth } from '../../../model/canvas/label-placer.ts';
 import { getStorySteps } from '../../../model/figure/steps.ts';
 import { openRun } from '../../../model/run/open-run.ts';
-import { stripMarkup } from '../../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../../sim-core/base/text/strip-markup.ts';
 import { arriveByLink } from '../../../session/arrive.ts';
 import { hasTopology } from '../../../session/tabs.ts';
 import { SAMPLE, sampleRun, shownSample } from '../../../testing/sample-run.ts';

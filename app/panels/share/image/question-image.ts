@@ -4,7 +4,7 @@
  */
 import { getTimeScale } from '../../../model/axis/time-scale.ts';
 import type { QuestionState } from '../../../model/run/question-state.ts';
-import { stripMarkup } from '../../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../../sim-core/base/text/strip-markup.ts';
 import { arriveAtQuestion } from '../../../session/asking.ts';
 import { EDGE, layOutText } from './image-text.ts';
 import { layOutLegend, layOutRun, stackParts, toImage } from './image.ts';

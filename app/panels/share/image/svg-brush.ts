@@ -4,7 +4,7 @@
  * elements use the image's coordinates. The output has no style sheet or script, and its only ids
  * are clip ids counted from 1. Equal images therefore give equal text.
  */
-import { printable } from '../../../../sim-core/base/quoted.ts';
+import { printable } from '../../../../sim-core/base/text/quoted.ts';
 import type { Brush } from '../../../model/canvas/brush.ts';
 
 export interface SvgBrush {

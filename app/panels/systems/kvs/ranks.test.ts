@@ -1,6 +1,6 @@
 /** Rank rows: lag while a rank receives no new roots, and marks for changes. */
 import { expect, it } from 'vitest';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { kvs } from '../../../../scenarios/kvs/protocol/index.ts';

@@ -2,8 +2,8 @@
  * Rows for the nodes (ranks) of Flux's key-value store: each rank's lag behind the leader, and its
  * cached objects.
  */
-import { count } from '../../../../sim-core/base/format.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { storeFacts } from '../../../model/trace-index/store-facts.ts';
 import type { StoreStep } from '../shared/store-step.ts';

@@ -5,7 +5,7 @@ import { kvs } from '../../../../scenarios/kvs/protocol/index.ts';
 import { kvsRun } from './testing/instance.ts';
 import { computeTree, type KvsTreeRow } from './tree.ts';
 import { computeStoreStep } from '../shared/store-step.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 
 const REPLACED: Op = {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import { kvs } from '../../../../scenarios/kvs/protocol/index.ts';
 import type { Op } from '../../../../scenarios/kvs/protocol/nodes/transaction.ts';

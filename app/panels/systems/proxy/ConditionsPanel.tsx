@@ -4,7 +4,7 @@
  * its leaves (units). It labels each message with its sender, which the table itself ignores.
  */
 import { useMemo } from 'react';
-import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { formatTimes } from '../../../../sim-core/base/text/format.ts';
 import type { StateTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';

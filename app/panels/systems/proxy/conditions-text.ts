@@ -1,5 +1,5 @@
 /** Text for the register table panel. */
-import { count, formatTimes } from '../../../../sim-core/base/format.ts';
+import { count, formatTimes } from '../../../../sim-core/base/text/format.ts';
 import type { TableMessage } from '../../../../scenarios/proxy/conditions/register-table.ts';
 import { formatListOrNone } from '../../../../sim-core/lesson/resolve.ts';
 import type { TableView, UnitView } from './conditions-at.ts';

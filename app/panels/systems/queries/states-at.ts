@@ -2,7 +2,7 @@
  * Data for the states panel at one moment: each item's state and the node that set it, the occupied
  * slots, and the total work time so far.
  */
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { SlotsSpec, StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';

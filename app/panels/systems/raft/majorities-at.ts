@@ -5,7 +5,7 @@
  *     S1 leads term 3   members S1 S3 S4   supporters S1 S4   2 of 3
  *     S2 leads term 2   members S2 S3 S4   supporters S2 S3   2 of 3: no server is in both
  */
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import {
   getFirstIndex,

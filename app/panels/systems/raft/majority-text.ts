@@ -1,8 +1,8 @@
 /** Text for the majorities panel. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { asPartition, type Partition } from '../../../../sim-core/spec/spec.ts';
-import { describeFault } from '../../../../sim-core/lesson/describe-fault.ts';
+import { describeFault } from '../../../../sim-core/lesson/words/describe-fault.ts';
 import { findShared, type Contender, type Majorities, type VoterSet } from './majorities-at.ts';
 
 /** Returns the diagram's title, which summarizes the current moment. */

@@ -1,5 +1,5 @@
 /** Text for the job ring panel. */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatListOrNone } from '../../../../sim-core/lesson/resolve.ts';
 import { getJobState } from './dial.ts';
 import type { Job, JobRing, MasterView, MemberView } from './job-ring.ts';

@@ -1,6 +1,6 @@
 /** wrpme's entries at the playhead, on one server and in a hive. */
 import { describe, expect, it } from 'vitest';
-import { hashToId } from '../../../../sim-core/base/circle.ts';
+import { hashToId } from '../../../../scenarios/shared/circle.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { openMoments } from '../../../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../../../sim-core/trace/spans.ts';

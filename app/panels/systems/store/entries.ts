@@ -3,7 +3,7 @@
  * belongs to the node that owns its hash range. During a migration, the entry may still be on
  * another node, or on two nodes.
  */
-import { hashToId, isOnArc, type Arc } from '../../../../sim-core/base/circle.ts';
+import { hashToId, isOnArc, type Arc } from '../../../../scenarios/shared/circle.ts';
 import { canonical, type Json } from '../../../../sim-core/base/json.ts';
 import { compareNames } from '../../../../sim-core/base/names.ts';
 import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';

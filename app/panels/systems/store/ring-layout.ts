@@ -2,7 +2,7 @@
  * Ring layout. Ids run clockwise from 0 at the top, and a node is at the end of its range. If two
  * nodes claim overlapping ranges, as in a split ring, the second range is drawn further in.
  */
-import { arcsOverlap, ID_COUNT, type Arc } from '../../../../sim-core/base/circle.ts';
+import { arcsOverlap, ID_COUNT, type Arc } from '../../../../scenarios/shared/circle.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
 import { arcPath, onCircle, type Circle } from '../shared/circle.ts';
 import type { HiveRing, RingEntry, RingNode } from './ring.ts';

@@ -1,6 +1,6 @@
 /** Hive ring: ranges, owners and stray entries. */
 import { describe, expect, it } from 'vitest';
-import { hashToId, type Arc } from '../../../../sim-core/base/circle.ts';
+import { hashToId, type Arc } from '../../../../scenarios/shared/circle.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { openMoments } from '../../../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../../../sim-core/trace/spans.ts';

@@ -2,7 +2,7 @@
  * Hash ring of a cluster of store nodes (a hive): the positions of nodes and entries, and the owner
  * of each range.
  */
-import { hashToId, type Arc } from '../../../../sim-core/base/circle.ts';
+import { hashToId, type Arc } from '../../../../scenarios/shared/circle.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { StoreRing } from '../../../../scenarios/shared/shown-data.ts';

@@ -1,6 +1,6 @@
 /** Node captions: the state, the stored value, and whether the node can run. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { count as counted } from '../../../../sim-core/base/format.ts';
+import { count as counted } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import type { Moment, NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Operation, StatusInterval } from '../../../../sim-core/trace/spans.ts';

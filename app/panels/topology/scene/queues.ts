@@ -2,7 +2,7 @@
  * Socket queue marks on links. Unsent messages are at the sender's end, and unread ones at the
  * receiver's. In-flight messages are drawn separately.
  */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { Label, Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { findLastQueueChange } from '../../../model/trace-index/socket-steps.ts';

@@ -1,6 +1,6 @@
 /** The earlier versions of a student's code, which they can open or delete. */
 import { useStore } from 'zustand';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import type { EarlierCode } from '../stored-code.ts';

@@ -1,7 +1,7 @@
 /** The assignment's task and rules, where it comes from, and how to hand it in. */
 import { useStore } from 'zustand';
-import { listRules, type Assignment } from '../../../../sim-core/base/assignment.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { listRules, type Assignment } from '../../../../sim-core/conventions/assignment.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import { course } from '../../../session/course.ts';
 import type { LinkedAssignment } from './find-assignment.ts';

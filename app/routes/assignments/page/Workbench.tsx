@@ -1,7 +1,7 @@
 /** An assignment in the playground's layout: the task and the editor, beside the run or result. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Assignment } from '../../../../sim-core/base/assignment.ts';
+import type { Assignment } from '../../../../sim-core/conventions/assignment.ts';
 import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import { Section } from '../../../ui/failures/Section.tsx';
 import type { GradingRequest } from '../../../worker/assignment-messages.ts';

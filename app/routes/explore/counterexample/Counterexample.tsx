@@ -2,7 +2,7 @@
  * Minimal counterexample section. Shrinks a failing run and reports whether the result is minimal.
  */
 import { useEffect, useRef, useState } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { formatTime } from '../../../../sim-core/base/time.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { MAX_STATES } from '../../../../sim-core/jobs/schemas.ts';

@@ -1,6 +1,6 @@
 /** Search for a violating seed, shown when the current run does not violate the claim. */
 import { useMemo } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { withoutEdits } from '../../../../sim-core/spec/spec.ts';
 import { toExploreHash } from '../../../session/routes.ts';
 import { labLink, type ExploreTarget } from '../target.ts';

@@ -1,6 +1,6 @@
 /** A counterexample in the main diagram, with the stepper. Both fit on one screen. */
 import { useMemo, useRef, useState } from 'react';
-import type { RunPayload } from '../../../../sim-core/run/display-run.ts';
+import type { RunPayload } from '../../../../sim-core/run/display/display-run.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { findFrame } from '../../../model/figure/frames/frames.ts';
 import { openFrame } from '../../../model/figure/frames/open-frame.ts';

@@ -1,5 +1,5 @@
 /** Text for a minimal counterexample: its length, its origin and the progress of the search. */
-import { count, formatNumber } from '../../../../sim-core/base/format.ts';
+import { count, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { MinimizeReport } from '../../../../sim-core/reports/search.ts';
 
 /**

@@ -3,9 +3,9 @@
  * and how far, and never hold its result. Changing one replaces the current history entry.
  */
 import { useStore } from 'zustand';
-import { getOwn } from '../../../../sim-core/base/fields.ts';
-import { suggest } from '../../../../sim-core/base/nearest.ts';
-import { quoted } from '../../../../sim-core/base/quoted.ts';
+import { getOwn } from '../../../../sim-core/base/text/fields.ts';
+import { suggest } from '../../../../sim-core/base/text/nearest.ts';
+import { quoted } from '../../../../sim-core/base/text/quoted.ts';
 import type { ExploreSection } from '../../../../sim-core/spec/link-fields.ts';
 import { current } from '../../../session/current.ts';
 

@@ -1,6 +1,6 @@
 /** Liveness section: the model checker's search for livelocks, and the lassos that it finds. */
 import { useMemo, useRef, useState } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { describeFinding, FAIRNESS } from '../../../../sim-core/reports/liveness.ts';
 import type { LivenessFinding, LivenessReport } from '../../../../sim-core/reports/liveness.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
@@ -18,7 +18,7 @@ import type { ExploreTarget } from '../target.ts';
 import { VariantSelect } from '../VariantSelect.tsx';
 import { LassoView } from './LassoView.tsx';
 import styles from './liveness.module.css';
-import { describeBudgets } from '../../../../sim-core/lesson/describe-budgets.ts';
+import { describeBudgets } from '../../../../sim-core/lesson/words/describe-budgets.ts';
 
 const NOTE =
   'A livelock is a fair loop of steps in which a claim is never met. The model checker searches ' +

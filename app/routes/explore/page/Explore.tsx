@@ -3,9 +3,9 @@
  */
 import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import { ThemeSwitch } from '../../../ui/controls/ThemeSwitch.tsx';
 import { Section } from '../../../ui/failures/Section.tsx';
 import { Banners } from '../../../panels/notices/Banners.tsx';

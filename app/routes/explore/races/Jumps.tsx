@@ -1,5 +1,5 @@
 /** List of the jumps in the probability curve, with an explanation of the curve. */
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import controls from '../../../ui/style/controls.module.css';
 import type { ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import { Button } from '../../../ui/controls/Button.tsx';

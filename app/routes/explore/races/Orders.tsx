@@ -5,7 +5,7 @@
 import { useMemo, useRef, useState } from 'react';
 import type { Jump, ProbabilityCurve, RaceReport } from '../../../../sim-core/reports/sample.ts';
 import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { findStoryView, getOpeningAxis } from '../../../model/run/story-view.ts';

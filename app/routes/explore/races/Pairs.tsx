@@ -1,5 +1,5 @@
 /** List of the decisive pairs. Each links to a comparison of both runs. */
-import { count, formatNumber } from '../../../../sim-core/base/format.ts';
+import { count, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { RaceReport } from '../../../../sim-core/reports/sample.ts';
 import { player } from '../../../session/player.ts';
 import controls from '../../../ui/style/controls.module.css';

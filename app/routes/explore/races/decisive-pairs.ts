@@ -1,7 +1,7 @@
 /** Decisive pairs of one claim, with their letters and sentences. */
-import { count, formatNumber } from '../../../../sim-core/base/format.ts';
+import { count, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { formatTime } from '../../../../sim-core/base/time.ts';
-import { isExercised, type Verdict } from '../../../../sim-core/checkers/claim.ts';
+import { isExercised, type Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { DecisiveRace, RaceReport } from '../../../../sim-core/reports/sample.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { DiagramRace } from '../../../timeline/plot/drawing.ts';

@@ -3,7 +3,7 @@
  */
 import { useCallback, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { KeyboardEvent, MouseEvent } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { SeedSample } from '../../../../sim-core/reports/sample.ts';
 import type { Brush } from '../../../model/canvas/brush.ts';
 import { Layer } from '../../../model/canvas/Layer.tsx';

@@ -1,11 +1,11 @@
 /** Outcomes over 10,000 seeds. Each dot opens its run. */
 import { useMemo } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import { CoverageIcon } from '../../../panels/verdicts/CoverageIcon.tsx';
-import { stripMarkup } from '../../../../sim-core/base/strip-markup.ts';
+import { stripMarkup } from '../../../../sim-core/base/text/strip-markup.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import page from '../explore.module.css';
 import { labLink, type ExploreTarget } from '../target.ts';

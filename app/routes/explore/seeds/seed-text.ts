@@ -1,5 +1,5 @@
 /** Text for the results of sampling a claim over many seeds. */
-import { capitalise, formatNumber } from '../../../../sim-core/base/format.ts';
+import { capitalise, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { ClaimOutcome, SeedSample } from '../../../../sim-core/reports/sample.ts';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
 import { describeSample, describeCheckedClaim } from '../../../model/text/coverage-text.ts';

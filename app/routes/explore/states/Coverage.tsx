@@ -1,6 +1,6 @@
 /** State coverage of sampling. Shows how many new states each batch of 1,000 runs finds. */
 import { useMemo, useRef } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { CoverageReport } from '../../../../sim-core/reports/search.ts';
 import { withoutEdits } from '../../../../sim-core/spec/spec.ts';
 import { Button } from '../../../ui/controls/Button.tsx';

@@ -3,7 +3,7 @@
  */
 import { scaleLinear, scaleSymlog } from 'd3-scale';
 import { useRef } from 'react';
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { useSize } from '../../../ui/page/use-size.ts';
 import type { CoverageBatch } from './coverage-text.ts';
 import styles from './states.module.css';

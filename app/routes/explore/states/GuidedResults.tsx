@@ -1,6 +1,6 @@
 /** Progress and results of *Search harder* for a user's protocol: the guided search. */
 import { useMemo, useState } from 'react';
-import { capitalise, count, formatNumber } from '../../../../sim-core/base/format.ts';
+import { capitalise, count, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { GuidedReport } from '../../../../sim-core/reports/guided.ts';
 import { describeExtent } from '../../../../sim-core/reports/guided-text.ts';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
@@ -16,7 +16,7 @@ import { MAX_PAGE_EFFORT } from './check-link.ts';
 import type { CheckSubject } from './ResultView.tsx';
 import styles from './states.module.css';
 import { ClaimList, type ClaimRow } from './SwarmResults.tsx';
-import { describeBudgets } from '../../../../sim-core/lesson/describe-budgets.ts';
+import { describeBudgets } from '../../../../sim-core/lesson/words/describe-budgets.ts';
 
 export interface GuidedResultsProps {
   /** Later changes are ignored. */

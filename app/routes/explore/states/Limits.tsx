@@ -1,6 +1,6 @@
 /** Form with the budgets and limits of a search, and buttons for the other kinds of search. */
 import { useState, type FormEvent, type MouseEvent, type Ref } from 'react';
-import { formatList, formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatList, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { isMessage } from '../../../../sim-core/lesson/budgets.ts';
 import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';

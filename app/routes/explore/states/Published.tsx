@@ -1,5 +1,5 @@
 /** A model's published state count, and a link to the search that reaches it. */
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import { writeExploreFields } from '../../../../sim-core/spec/link.ts';
 import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';

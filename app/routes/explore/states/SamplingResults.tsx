@@ -1,5 +1,5 @@
 /** Sampling as an alternative to model checking. It covers the full lesson but proves nothing. */
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { labLink } from '../target.ts';
@@ -8,7 +8,7 @@ import { getSampleResults, markObservations, countRuns } from './results.ts';
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
 import { Threads } from './Shape.tsx';
 import { useTallies } from './use-tallies.ts';
-import { describeCoverageLimits } from '../../../../sim-core/lesson/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../../sim-core/lesson/words/describe-budgets.ts';
 
 export interface SamplingResultsProps {
   readonly spec: RunSpec;

@@ -1,5 +1,5 @@
 /** Progress and results of a state-space search. */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   describeContinuation,
   MISSED_BY_SEARCH,
@@ -23,7 +23,7 @@ import { markObservations, describeProgress, type ClaimResult } from './results.
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
 import { Shape } from './Shape.tsx';
 import styles from './states.module.css';
-import { describeModelBudgets } from '../../../../sim-core/lesson/describe-budgets.ts';
+import { describeModelBudgets } from '../../../../sim-core/lesson/words/describe-budgets.ts';
 
 export interface SearchResultsProps {
   readonly search: SearchRequest<'explore'>;

@@ -3,7 +3,7 @@
  * states at that depth. The shape is closed if the search was exhaustive and cut off otherwise.
  * Sampled runs are drawn as threads through an unknown shape.
  */
-import { count, formatNumber } from '../../../../sim-core/base/format.ts';
+import { count, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { SearchReport } from '../../../../sim-core/reports/search.ts';
 import { getCoverage, type ClaimResult } from './results.ts';
 import styles from './states.module.css';

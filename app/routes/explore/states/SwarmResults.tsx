@@ -1,6 +1,6 @@
 /** Progress and results of a swarm of small, different searches: a lesson's *Search harder*. */
 import type { ReactNode } from 'react';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import {
   concludeClaim,

@@ -1,5 +1,5 @@
 /** State coverage as text and as table rows. */
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { RUNS_PER_POINT, type CoverageReport } from '../../../../sim-core/reports/search.ts';
 import { formatPercent } from '../percent.ts';
 

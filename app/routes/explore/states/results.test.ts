@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { twoPhase } from '../../../../scenarios/models/two-phase.ts';
 import type { Outcomes } from '../../../../sim-core/reports/sample.ts';
 import type { SearchOptions } from '../../../../sim-core/reports/search.ts';
-import { searchAll, searchStates } from '../../../../sim-core/explore/states/search.ts';
-import { addTallies, NO_OUTCOMES, type Tally } from '../../../../sim-core/explore/tally.ts';
+import { searchAll, searchStates } from '../../../../sim-core/explore/exhaustive/search.ts';
+import { addTallies, NO_OUTCOMES, type Tally } from '../../../../sim-core/explore/seeds/tally.ts';
 import {
   getSampleResults,
   getSearchResults,

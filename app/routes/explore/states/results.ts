@@ -3,8 +3,13 @@
  * exhaustive only if the search finished by itself.
  */
 import { min, sum } from 'd3-array';
-import { capitalise, formatList, count, formatNumber } from '../../../../sim-core/base/format.ts';
-import type { ClaimKind } from '../../../../sim-core/checkers/claim.ts';
+import {
+  capitalise,
+  formatList,
+  count,
+  formatNumber,
+} from '../../../../sim-core/base/text/format.ts';
+import type { ClaimKind } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { ClaimTally } from '../../../../sim-core/reports/sample.ts';
 import {
   describeContinuation,
@@ -24,8 +29,8 @@ import type { Coverage } from '../../../../sim-core/lesson/coverage.ts';
 import { describeObservation } from '../../../../sim-core/lesson/observation.ts';
 import { describeCheckedClaim } from '../../../model/text/coverage-text.ts';
 import { describeConfidence } from '../seeds/seed-text.ts';
-import { describeDisabledMessages } from '../../../../sim-core/lesson/describe-budgets.ts';
-import { describeCoverageLimits } from '../../../../sim-core/lesson/describe-budgets.ts';
+import { describeDisabledMessages } from '../../../../sim-core/lesson/words/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../../sim-core/lesson/words/describe-budgets.ts';
 
 export type ClaimResult = { readonly claim: string } &
   /** If `atRest` is true, the result covers only runs that terminate. */

@@ -1,8 +1,8 @@
 /** Header chip that shows that the run was edited, with a button to undo the edits. */
 import { useStore } from 'zustand';
-import { count as counted } from '../../../../sim-core/base/format.ts';
+import { count as counted } from '../../../../sim-core/base/text/format.ts';
 import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import { current } from '../../../session/current.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { intervene, undo } from '../../../session/change-run.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { isBuggy, isBugHidden } from '../../../../sim-core/lesson/bug.ts';
 import type { Lesson, Variant } from '../../../../sim-core/lesson/lesson.ts';
 import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import { Breadcrumb } from '../../../ui/controls/Breadcrumb.tsx';
 import { themeTitle } from '../../../session/themes.ts';
 import { current } from '../../../session/current.ts';

@@ -1,5 +1,5 @@
 /** Content of the settings popover. Loaded on first use. */
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { vary } from '../../../session/change-run.ts';
 import { Button } from '../../../ui/controls/Button.tsx';

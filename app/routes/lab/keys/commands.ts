@@ -1,6 +1,6 @@
 /** Commands of the command palette: the edits that are currently possible, and navigation. */
-import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { MAX_SEED } from '../../../../sim-core/base/random/rng.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import { KEYS, READ_ONLY_KEYS, type Key } from './keys.ts';
 import { showTable } from './panels.ts';
 import { showVerdict, step } from '../../../session/navigate.ts';

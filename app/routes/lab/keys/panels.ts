@@ -9,7 +9,7 @@
  */
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import type { LinkView } from '../../../../sim-core/spec/link.ts';
 import { mergeFields } from '../../../ui/page/merge.ts';
 import { StoredValue } from '../../../ui/page/storage.ts';

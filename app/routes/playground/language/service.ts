@@ -3,7 +3,7 @@
  * only analyses the text, and never runs it.
  */
 import { ts } from '@ts-morph/common';
-import { importsXState } from '../../../../sim-core/base/machine-file.ts';
+import { importsXState } from '../../../../sim-core/conventions/machine-file.ts';
 import { DECLARATIONS, ENTRY_FILES } from './declarations.ts';
 
 /** Positions are offsets into the source. */

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { run } from '../../../../sim-core/run/run.ts';
-import { getVerdict, loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { getVerdict, loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 import { loadBugSource, REAL_BUGS } from './real-bugs.ts';
 
 it.each(REAL_BUGS)('$title', async (bug) => {

@@ -1,5 +1,5 @@
 /** The result of `check` for one variant, in a sentence or two. */
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import type { CheckRow } from '../../../../sim-core/lesson/check-row.ts';
 import { formatClaimId } from '../../../model/text/claim-text.ts';
 

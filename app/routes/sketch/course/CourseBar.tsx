@@ -1,6 +1,6 @@
 /** The open course above one of its sketches, or a warning that an answer would not count. */
 import { useStore } from 'zustand';
-import type { SketchLink } from '../../../../sim-core/sketches/link.ts';
+import type { SketchLink } from '../../../../sim-core/sketches/notation/link.ts';
 import { AnswersNotice } from '../../../panels/notices/AnswersNotice.tsx';
 import { StepPosition } from '../../../panels/notices/CourseStrip.tsx';
 import { course } from '../../../session/course.ts';

@@ -1,6 +1,6 @@
 /** Tests of a sketch as a step of the open course, and of its stored answer. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { readSketchLink } from '../../../../sim-core/sketches/link.ts';
+import { readSketchLink } from '../../../../sim-core/sketches/notation/link.ts';
 import { readAnswers } from '../../../../sim-core/teaching/read-answers.ts';
 import { writeAnswers } from '../../../../sim-core/teaching/submission.ts';
 import { course, leaveCourse } from '../../../session/course.ts';

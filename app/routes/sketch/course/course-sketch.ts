@@ -1,5 +1,5 @@
 /** A sketch as a step of the open course: its position, its neighbours and its stored answer. */
-import { stampReading, type SketchLink } from '../../../../sim-core/sketches/link.ts';
+import { stampReading, type SketchLink } from '../../../../sim-core/sketches/notation/link.ts';
 import type { Replies } from '../../../../sim-core/sketches/mark.ts';
 import type { Flagged, SketchAnswer, StudentAnswer } from '../../../../sim-core/teaching/answer.ts';
 import { writeSketchStepLink } from '../../../../sim-core/teaching/sketch-step.ts';

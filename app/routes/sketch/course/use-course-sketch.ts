@@ -1,7 +1,7 @@
 /** The open course's view of the sketch on the screen. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { SketchLink } from '../../../../sim-core/sketches/link.ts';
+import type { SketchLink } from '../../../../sim-core/sketches/notation/link.ts';
 import { course } from '../../../session/course.ts';
 import { notebook } from '../../../session/answers/notebook.ts';
 import { reportPageError } from '../../../ui/failures/page-error.ts';

@@ -1,5 +1,5 @@
 /** Layout of any sketch's figure. */
-import type { Sketch } from '../../../../sim-core/sketches/sketch.ts';
+import type { Sketch } from '../../../../sim-core/sketches/notation/sketch.ts';
 import { layOutDiagram } from './diagram/figure.ts';
 import { layOutHistory } from './history/figure.ts';
 import { layOutLogs } from './logs.ts';

@@ -1,10 +1,10 @@
 /** What the figure of sketched logs adds to the entries: a note for each row, and rings. */
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import { getItem } from '../../../../sim-core/base/checked.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { findSafety, holdElection } from '../../../../sim-core/sketches/logs/elections.ts';
-import { compareLogs, getLastTerm } from '../../../../sim-core/sketches/logs/logs.ts';
-import type { Log, Logs, LogsFocus, Place } from '../../../../sim-core/sketches/logs/logs.ts';
+import { compareLogs, getLastTerm } from '../../../../sim-core/sketches/notation/logs.ts';
+import type { Log, Logs, LogsFocus, Place } from '../../../../sim-core/sketches/notation/logs.ts';
 import { judgeLogs } from '../../../../sim-core/sketches/logs/rules.ts';
 import type { PictureView } from './picture.ts';
 

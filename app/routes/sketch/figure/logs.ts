@@ -1,6 +1,6 @@
 /** The figure of sketched logs, after Figure 7 of the Raft paper. */
 import { getItem } from '../../../../sim-core/base/checked.ts';
-import { countShared, HOLE, type Logs } from '../../../../sim-core/sketches/logs/logs.ts';
+import { countShared, HOLE, type Logs } from '../../../../sim-core/sketches/notation/logs.ts';
 import { findServerCell } from '../../../../sim-core/sketches/logs/solve.ts';
 import { fillBox, strokeBox, type Brush } from '../../../model/canvas/brush.ts';
 import { boxAround, type Box } from '../../../model/canvas/geometry.ts';

@@ -1,6 +1,10 @@
 /** A question on paper: a table with room to write, or with the answers and the listed reasons. */
-import { formatAnswer } from '../../../../sim-core/sketches/answer-key.ts';
-import type { Answer, Question, QuestionRow } from '../../../../sim-core/sketches/answer-key.ts';
+import { formatAnswer } from '../../../../sim-core/sketches/notation/answer-key.ts';
+import type {
+  Answer,
+  Question,
+  QuestionRow,
+} from '../../../../sim-core/sketches/notation/answer-key.ts';
 import styles from './worksheet.module.css';
 
 interface QuestionProps {

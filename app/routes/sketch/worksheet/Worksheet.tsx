@@ -1,6 +1,6 @@
 /** A worksheet: numbered sketches, each with its figure, and its questions or their answers. */
 import { readSketch } from '../../../../sim-core/sketches/read.ts';
-import type { Sketch } from '../../../../sim-core/sketches/sketch.ts';
+import type { Sketch } from '../../../../sim-core/sketches/notation/sketch.ts';
 import { solveSketch } from '../../../../sim-core/sketches/solve.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import type { RunImage } from '../../../panels/share/image/image.ts';

@@ -6,7 +6,7 @@ import { CHALLENGES } from '../../../../scenarios/challenges/all.ts';
 import { LIVE_CARDS } from '../../../../scenarios/live-cards.ts?data';
 import { MODEL_CARDS } from '../../../../scenarios/models/model-cards.ts?data';
 import type { LessonCard } from '../../../../sim-core/lesson/lesson.ts';
-import { SKETCH_KINDS } from '../../../../sim-core/sketches/sketch.ts';
+import { SKETCH_KINDS } from '../../../../sim-core/sketches/notation/sketch.ts';
 import type { Step } from '../../../../sim-core/teaching/pack.ts';
 import { SET_TITLES } from '../../../../sim-core/teaching/sketch-step.ts';
 import { search } from '../../gallery/search.ts';

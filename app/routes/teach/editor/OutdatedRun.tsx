@@ -1,6 +1,6 @@
 /** Warns a teacher who has added a link from before its lesson was corrected. */
 import { useEffect, useState } from 'react';
-import type { CorrectionReport } from '../../../../sim-core/run/explain-correction.ts';
+import type { CorrectionReport } from '../../../../sim-core/run/corrections/explain-correction.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
 import { MayDiffer } from '../../../panels/notices/MayDiffer.tsx';

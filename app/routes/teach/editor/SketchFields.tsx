@@ -1,10 +1,10 @@
 /** Settings of a step with sketches: a typed text, or the kind, level, size and seed of a set. */
 import { useId, useMemo, useState } from 'react';
-import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
-import { LEVEL_NAMES, LEVELS } from '../../../../sim-core/sketches/dice.ts';
-import { stampReading } from '../../../../sim-core/sketches/link.ts';
-import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/rows.ts';
-import { SKETCH_KINDS } from '../../../../sim-core/sketches/sketch.ts';
+import { MAX_SEED } from '../../../../sim-core/base/random/rng.ts';
+import { LEVEL_NAMES, LEVELS } from '../../../../sim-core/sketches/notation/dice.ts';
+import { stampReading } from '../../../../sim-core/sketches/notation/link.ts';
+import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/notation/rows.ts';
+import { SKETCH_KINDS } from '../../../../sim-core/sketches/notation/sketch.ts';
 import { MAX_LENGTHS, MAX_SET_SIZE } from '../../../../sim-core/teaching/pack.ts';
 import type { SketchSet, SketchSetStep } from '../../../../sim-core/teaching/pack.ts';
 import type { SketchStep, TypedSketchStep } from '../../../../sim-core/teaching/pack.ts';

@@ -2,7 +2,7 @@
  * The editor's links that can show a step's answer. The editor itself shows none, apart from the
  * draft's own solutions, and `PrintButtons` prints the keys of sketches.
  */
-import { writeSketchLink } from '../../../../sim-core/sketches/link.ts';
+import { writeSketchLink } from '../../../../sim-core/sketches/notation/link.ts';
 import { packCode } from '../../../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
 import { writeRunFields, writeStepLink } from '../../../../sim-core/teaching/pack.ts';

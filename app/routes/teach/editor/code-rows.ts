@@ -1,5 +1,5 @@
 /** The rows that a teacher's file gives a draft: a lesson or a run, an assignment, or both. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
 import { resolveSpec } from '../../../../sim-core/lesson/resolve.ts';

@@ -1,5 +1,5 @@
 /** Completion of an unfinished draft, for a download when browser storage cannot hold it. */
-import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/rows.ts';
+import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/notation/rows.ts';
 import type { Pack, Step } from '../../../../sim-core/teaching/pack.ts';
 import { poseSketch } from '../../../../sim-core/teaching/sketch-texts.ts';
 import { draftToPack, type Draft } from './draft.ts';

@@ -1,10 +1,10 @@
 /** Turns a pasted link into a course step, or into code from which to make steps. */
 import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
-import { quoted } from '../../../../sim-core/base/quoted.ts';
+import { quoted } from '../../../../sim-core/base/text/quoted.ts';
 import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
 import { isLiveId } from '../../../../sim-core/lesson/live.ts';
-import { isModelId } from '../../../../sim-core/lesson/model-id.ts';
-import { readSketchLink } from '../../../../sim-core/sketches/link.ts';
+import { isModelId } from '../../../../sim-core/spec/model-id.ts';
+import { readSketchLink } from '../../../../sim-core/sketches/notation/link.ts';
 import { repairLink, trimPunctuation } from '../../../../sim-core/spec/repair-link.ts';
 import type { ParsedLink } from '../../../../sim-core/spec/link.ts';
 import { unpackCode } from '../../../../sim-core/spec/protocol-code.ts';

@@ -1,7 +1,7 @@
 /** Tests of sketches in a course draft, and of a student's progress through a set. */
 import { expect, test } from 'vitest';
 import { generateSketch } from '../../../../sim-core/sketches/generate.ts';
-import { writeSketchLink } from '../../../../sim-core/sketches/link.ts';
+import { writeSketchLink } from '../../../../sim-core/sketches/notation/link.ts';
 import { writePack } from '../../../../sim-core/teaching/pack.ts';
 import { readPack } from '../../../../sim-core/teaching/read-pack.ts';
 import { completeSketchStep, generateSet } from '../../../../sim-core/teaching/sketch-texts.ts';

@@ -4,8 +4,8 @@ import {
   stampReading,
   type ReadingStamp,
   type SketchLink,
-} from '../../../../sim-core/sketches/link.ts';
-import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/rows.ts';
+} from '../../../../sim-core/sketches/notation/link.ts';
+import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/notation/rows.ts';
 import type { Draw } from '../../../../sim-core/sketches/generate.ts';
 import type { SketchSet, SketchStep } from '../../../../sim-core/teaching/pack.ts';
 import { listSketchTexts } from '../../../../sim-core/teaching/sketch-step.ts';

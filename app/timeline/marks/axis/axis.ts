@@ -1,5 +1,5 @@
 /** Axis layout: ticks and breaks. */
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatNumber } from '../../../../sim-core/base/text/format.ts';
 import { hasLogicalTime, STEP } from '../../../../sim-core/trace/annotations.ts';
 import { tickStep } from 'd3-array';
 import type { Drawing } from '../../plot/drawing.ts';

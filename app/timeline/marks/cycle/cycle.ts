@@ -3,7 +3,7 @@
  * dependency. The arrow that leaves the selected transaction is highlighted.
  */
 import { bisector } from 'd3-array';
-import type { CycleEdge } from '../../../../sim-core/checkers/evidence.ts';
+import type { CycleEdge } from '../../../../sim-core/checkers/claims/evidence.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import { drawLabel, fillBox, fillPath, strokeBox } from '../../../model/canvas/brush.ts';
 import { strokePath, type Brush } from '../../../model/canvas/brush.ts';

@@ -1,5 +1,5 @@
 /** Annotations: the lines, boxes and text of one drawing, and the placement of that text. */
-import { shorten } from '../../../../sim-core/base/packed.ts';
+import { shorten } from '../../../../sim-core/conventions/packed.ts';
 import { crossesBox, line } from '../../../model/canvas/geometry.ts';
 import type { Box, Label, Point, Polyline } from '../../../model/canvas/geometry.ts';
 import {

@@ -1,6 +1,6 @@
 /** The marks, notes and errors of a user's protocol, as a few words beside their lanes. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { shorten } from '../../../../sim-core/base/packed.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { shorten } from '../../../../sim-core/conventions/packed.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { drawLabel, type Brush } from '../../../model/canvas/brush.ts';

@@ -3,8 +3,8 @@
  * are selected.
  */
 import { useState, type ClipboardEvent } from 'react';
-import { count as counted } from '../../../../sim-core/base/format.ts';
-import { spreadsheetCell } from '../../../../sim-core/base/spreadsheet.ts';
+import { count as counted } from '../../../../sim-core/base/text/format.ts';
+import { spreadsheetCell } from '../../../../sim-core/base/text/spreadsheet.ts';
 import { copyText } from '../../page/clipboard.ts';
 import { CopyIcon } from '../icons.tsx';
 import type { GridProps } from './grid-props.ts';

@@ -1,7 +1,7 @@
 /** Validation of a protocol's lesson. It has texts, but nothing that the page would link to. */
 import * as z from 'zod/mini';
-import { FEATURES, type Assignment } from '../../../../sim-core/base/assignment.ts';
-import type { ClaimInfo, HistoryModel } from '../../../../sim-core/checkers/claim.ts';
+import { FEATURES, type Assignment } from '../../../../sim-core/conventions/assignment.ts';
+import type { ClaimInfo, HistoryModel } from '../../../../sim-core/checkers/claims/claim.ts';
 import type {
   Beat,
   DiagramOptions,
@@ -26,7 +26,7 @@ import {
   whole,
   word,
 } from '../../../../sim-core/reports/fields.ts';
-import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
+import { MAX_SEED } from '../../../../sim-core/base/random/rng.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import { isReserved } from '../../../../sim-core/spec/link-fields.ts';
 import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';

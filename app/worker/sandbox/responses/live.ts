@@ -1,8 +1,8 @@
 /** Validation of a view of a protocol's live run. */
 import * as z from 'zod/mini';
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
-import type { ArgumentSpec, NodeCommand } from '../../../../sim-core/lesson/commands.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { ArgumentSpec, NodeCommand } from '../../../../sim-core/run/commands.ts';
 import { flag, listOf, mark, MAX_ITEMS, objectOf } from '../../../../sim-core/reports/fields.ts';
 import { text, texts, whole } from '../../../../sim-core/reports/fields.ts';
 import type { Caption, Narration } from '../../../../sim-core/run/live/captions/caption.ts';

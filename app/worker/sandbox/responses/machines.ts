@@ -6,9 +6,12 @@ import type {
   DiagramTransition,
   Microstep,
   StateDiagram,
-} from '../../../../sim-core/run/inspect-machines.ts';
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import { flag, listOf, objectOf, text, texts, whole } from '../../../../sim-core/reports/fields.ts';
-import type { ExplainedStep, NodeMachine } from '../../../../sim-core/run/inspect-machines.ts';
+import type {
+  ExplainedStep,
+  NodeMachine,
+} from '../../../../sim-core/run/display/inspect-machines.ts';
 import { json } from './parse.ts';
 
 const actions = listOf(objectOf<DiagramAction>({ rule: text, does: text, about: text }));

@@ -8,7 +8,7 @@ import { readRecording } from '../../../../sim-core/formats/exchange/recording/r
 import { writeRecording } from '../../../../sim-core/formats/exchange/recording/write.ts';
 import { readRunFile } from '../../../../sim-core/spec/run-file.ts';
 import { writeRunFile } from '../../../../sim-core/spec/write-run-file.ts';
-import * as harness from '../../../../sim-core/testing/user-protocol.ts';
+import * as harness from '../../../../sim-core/testing/authoring/user-protocol.ts';
 import { formatWord } from '../../../../sim-core/trace/faults/phrases.ts';
 import { createWork, type ScenarioRequest } from '../../serve.ts';
 import { readResponse } from './read-response.ts';

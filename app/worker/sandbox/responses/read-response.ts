@@ -1,6 +1,6 @@
 /** Validation of a sandbox's responses. The protocol's code can send anything. */
 import * as z from 'zod/mini';
-import { shorten } from '../../../../sim-core/base/packed.ts';
+import { shorten } from '../../../../sim-core/conventions/packed.ts';
 import {
   err,
   ERROR_CODES,

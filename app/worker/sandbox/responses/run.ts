@@ -1,9 +1,12 @@
 /** Validation of a protocol's runs. */
 import * as z from 'zod/mini';
 import { canonical, type LooseJson } from '../../../../sim-core/base/json.ts';
-import type { Lasso, Verdict } from '../../../../sim-core/checkers/claim.ts';
-import type { Evidence, EvidenceOrder } from '../../../../sim-core/checkers/evidence.ts';
-import type { PlacedOperation, StuckOperation } from '../../../../sim-core/checkers/evidence.ts';
+import type { Lasso, Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { Evidence, EvidenceOrder } from '../../../../sim-core/checkers/claims/evidence.ts';
+import type {
+  PlacedOperation,
+  StuckOperation,
+} from '../../../../sim-core/checkers/claims/evidence.ts';
 import {
   claimKind,
   listOf,
@@ -19,7 +22,7 @@ import {
   whole,
   word,
 } from '../../../../sim-core/reports/fields.ts';
-import type { LocatedBeat, RunPayload } from '../../../../sim-core/run/display-run.ts';
+import type { LocatedBeat, RunPayload } from '../../../../sim-core/run/display/display-run.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import type { NotApplied } from '../../../../sim-core/spec/intervention-key.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';

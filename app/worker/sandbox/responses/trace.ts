@@ -1,7 +1,7 @@
 /** Validation of a trace: every column has its length, and every reference has a target. */
 import { MAX_RUN_TIME } from '../../../../sim-core/base/time.ts';
 import * as z from 'zod/mini';
-import { MAX_DEPTH } from '../../../../sim-core/base/json-text.ts';
+import { MAX_DEPTH } from '../../../../sim-core/base/text/json-text.ts';
 import {
   MAX_EVENTS,
   MAX_NODES,
@@ -159,7 +159,7 @@ function checkDetails(data: TraceData, checkJson: (number: number) => void): voi
 }
 
 /**
- * See `sim-core/trace/values.ts`. A row may refer only to earlier rows, so there is no cycle.
+ * See `sim-core/trace/recorder/values.ts`. A row may refer only to earlier rows, so there is no cycle.
  * @returns a function that throws unless a reference is valid
  */
 function checkValues(

@@ -1,7 +1,11 @@
 /** Known answers about the Byzantine generals problem. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { getVerdict, listEvents, loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import {
+  getVerdict,
+  listEvents,
+  loadSource,
+} from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const three = loadSource(
   readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8'),

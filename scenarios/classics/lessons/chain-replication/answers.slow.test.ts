@@ -1,7 +1,7 @@
 /** The Update Propagation Invariant of van Renesse and Schneider. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const source = readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8');
 

@@ -1,5 +1,5 @@
 /** Fault model: Chain replication. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import {
   citeEvent,

@@ -1,5 +1,5 @@
 /** Fault model: Commit wait. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import { citeEvent, listClockErrors } from '../../../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../../../sim-core/lesson/evidence/faulty-run.ts';

@@ -1,7 +1,7 @@
 /** The known answers about the four stores. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const file = readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8');
 const source = file.replace('#lightcone', 'lightcone');

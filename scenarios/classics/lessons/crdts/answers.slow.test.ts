@@ -1,7 +1,7 @@
 /** Known answers about the shopping cart. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const source = readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8');
 const CLAIMS = ['the-carts-converge', 'no-add-is-lost', 'a-removed-item-stays-removed'];

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createSeedRunner } from '../../../../sim-core/run/run.ts';
-import { loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const source = readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8');
 const REPLICAS = 30;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createSeedRunner } from '../../../../sim-core/run/run.ts';
-import { getVerdict, loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { getVerdict, loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const SOURCE = readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8');
 const BLOCKS = 40;

@@ -1,7 +1,7 @@
 /** FLP rules out guaranteed termination, not safety. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 import { finish } from '../../../../sim-core/base/computation.ts';
 import { listTargets } from '../../../../sim-core/explore/guided/targets.ts';
 import { searchGuided } from '../../../../sim-core/explore/guided/search.ts';

@@ -1,5 +1,5 @@
 /** Fault model of Paxos: nodes may stop and restart, and messages may be lost, late or repeated. */
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import { matchesName, type FaultyRun } from '../../../../sim-core/lesson/evidence/faulty-run.ts';
 import { selectNodes } from '../../../../sim-core/lesson/evidence/quorum.ts';
 import type { FaultModel } from '../../../../sim-core/lesson/fault-model.ts';

@@ -1,5 +1,5 @@
 /** Fault model: Primary-backup replication. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { findEarlyEvent, selectEvents } from '../../../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../../../sim-core/lesson/evidence/faulty-run.ts';
 import { selectNodes } from '../../../../sim-core/lesson/evidence/quorum.ts';

@@ -1,6 +1,6 @@
 /** Fault model of ABD: reliable links with any delay, and nodes that stop for good. */
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
-import { isLeftOpen } from '../../../../sim-core/kernel/event.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
+import { isLeftOpen } from '../../../../sim-core/kernel/events/event.ts';
 import { selectEvents } from '../../../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../../../sim-core/lesson/evidence/faulty-run.ts';
 import { selectNodes } from '../../../../sim-core/lesson/evidence/quorum.ts';

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { HistoryOperation } from '../../../../sim-core/checkers/history.ts';
+import type { HistoryOperation } from '../../../../sim-core/checkers/histories/history.ts';
 import { checkSerializable } from '../../../../sim-core/checkers/transactions/serializable.ts';
-import { getVerdict, loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { getVerdict, loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const file = readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8');
 const source = file.replace('#lightcone', 'lightcone');

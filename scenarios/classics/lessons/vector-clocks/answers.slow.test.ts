@@ -1,8 +1,8 @@
 /** Known answers about vector clocks. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { listPossible } from '../../../../sim-core/testing/possibilities.ts';
-import { loadSource } from '../../../../sim-core/testing/user-protocol.ts';
+import { listPossible } from '../../../../sim-core/testing/authoring/possibilities.ts';
+import { loadSource } from '../../../../sim-core/testing/authoring/user-protocol.ts';
 
 const source = readFileSync(new URL('./protocol.ts', import.meta.url), 'utf8');
 const somePair = (test: string) => `marks.some((a) => marks.some((b) => a !== b && ${test}))`;

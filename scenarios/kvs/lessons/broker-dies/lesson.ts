@@ -1,5 +1,5 @@
 /** Lesson: a broker crash cuts off its whole subtree. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { CONTRACT } from '../../protocol/claims/words/claim-words.ts';
 import {
   ALL_IS_WRITTEN,

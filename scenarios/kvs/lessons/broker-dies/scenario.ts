@@ -3,7 +3,7 @@
  * which broker crashes, and when.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { calls, fluxClient, fluxInstance } from '../../protocol/flux/index.ts';
 import { contract } from '../../protocol/claims/claims.ts';

@@ -1,10 +1,10 @@
 /**
  * Scenario: a broker (rank) misses a root update (`setroot`). Variants differ in how it recovers.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import type { Fault } from '../../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../protocol/flux/index.ts';
 import { contract } from '../../protocol/claims/claims.ts';

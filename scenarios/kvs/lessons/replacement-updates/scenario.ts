@@ -3,7 +3,7 @@
  * how the key is written and watched.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../protocol/flux/index.ts';
 import { contract } from '../../protocol/claims/claims.ts';

@@ -3,7 +3,7 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at, when } from '../../../../sim-core/kernel/script.ts';
+import { at, when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../protocol/flux/index.ts';
 import { contract } from '../../protocol/claims/claims.ts';

@@ -2,7 +2,7 @@
  * Lesson: watch chaining, in which the callback of one watch starts another. It is the first
  * anti-pattern of Flux RFC 9.
  */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   CONTRACT,
   EVERY_STATE_IN_ORDER,

@@ -1,8 +1,8 @@
 /** The commits of the live KVS, and when each broker heard of them. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { parentOf } from '../../protocol/flux/nodes/tree.ts';
 import type { Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
 import { isSeparated } from '../../../../sim-core/run/live/captions/node-words.ts';

@@ -1,9 +1,9 @@
 /** Captions of the live KVS: commits, lookups and faults. Watches are in `kvs-watches.ts`. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { COMMS_ERROR } from '../../protocol/flux/index.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type {

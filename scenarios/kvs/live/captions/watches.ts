@@ -1,9 +1,9 @@
 /** Captions of the watches in the live KVS, among them the race of a chained watch. */
 import { errorName } from '../../../../sim-core/base/errno.ts';
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { count, formatAlternatives, formatList } from '../../../../sim-core/base/format.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { count, formatAlternatives, formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { getText } from '../../protocol/nodes/calls.ts';
 import { STATES_MISSED } from '../../protocol/claims/words/claim-words.ts';
 import {

@@ -1,6 +1,6 @@
 /** Each claim of the KVS contract, holding and violated, on hand-written runs. */
 import { describe, expect, it } from 'vitest';
-import type { Judgement } from '../../../../sim-core/checkers/claim.ts';
+import type { Judgement } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { Fact } from '../../../../sim-core/trace/event.ts';
 import {
   begins,
@@ -8,12 +8,12 @@ import {
   ends,
   sends,
   reports,
-} from '../../../../sim-core/testing/request-events.ts';
+} from '../../../../sim-core/testing/events/request-events.ts';
 import {
   event,
   judgeEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { contract } from './claims.ts';
 import { PRIMARY } from '../nodes/messages.ts';
 

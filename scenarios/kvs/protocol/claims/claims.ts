@@ -4,17 +4,24 @@
  * version.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { count } from '../../../../sim-core/base/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
-import { createHistoryRecorder } from '../../../../sim-core/checkers/history.ts';
-import { serializeState, projectMap } from '../../../../sim-core/checkers/monitor-state.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
+import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { RequestLedger, type RequestRecord } from '../../../../sim-core/checkers/requests.ts';
+import {
+  RequestLedger,
+  type RequestRecord,
+} from '../../../../sim-core/checkers/histories/requests.ts';
 import { sessionGuarantee } from '../../../../sim-core/checkers/sessions/claims.ts';
-import { withEventFilter } from '../../../../sim-core/checkers/event-filter.ts';
-import { toWitness, readFact, type FactFields } from '../../../../sim-core/checkers/stated.ts';
+import { withEventFilter } from '../../../../sim-core/checkers/claims/event-filter.ts';
+import {
+  toWitness,
+  readFact,
+  type FactFields,
+} from '../../../../sim-core/checkers/claims/stated.ts';
 import { watchGuarantee } from '../../../../sim-core/checkers/watches/claims.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {

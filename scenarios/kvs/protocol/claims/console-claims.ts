@@ -1,9 +1,9 @@
 /** Claims about the watches that a user starts (`programs/console-watches.ts`). */
-import { count, formatList } from '../../../../sim-core/base/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact, toWitness } from '../../../../sim-core/checkers/stated.ts';
+import { readFact, toWitness } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { STATES_MISSED } from './words/claim-words.ts';
 import { ABOUT, JOB_STATES } from '../programs/console-watches.ts';

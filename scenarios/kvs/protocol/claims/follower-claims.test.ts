@@ -1,11 +1,11 @@
 /** Claims about lagging ranks, on hand-written runs. */
 import { describe, expect, it } from 'vitest';
-import { begins, ends } from '../../../../sim-core/testing/request-events.ts';
+import { begins, ends } from '../../../../sim-core/testing/events/request-events.ts';
 import {
   event,
   judgeEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { actedBeforeTheData, readOlderThanAcknowledged } from './follower-claims.ts';
 
 function commits(key: string, version: number): EventBuilder {

@@ -2,22 +2,25 @@
  * Claims about brokers (ranks) that lag behind. `read your writes` covers only a client's own
  * commits. These claims cover all clients' commits, as a user with several terminals would expect.
  */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import {
   holds,
   violated,
   type Claim,
   type ClaimInfo,
-} from '../../../../sim-core/checkers/claim.ts';
-import type { Judgement } from '../../../../sim-core/checkers/claim.ts';
-import { serializeState, type MonitorState } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import type { Judgement } from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  serializeState,
+  type MonitorState,
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import {
   createSessionRecorder,
   SESSION_EVENTS,
   type SessionOperation,
 } from '../../../../sim-core/checkers/sessions/record.ts';
-import { readFact, toWitness } from '../../../../sim-core/checkers/stated.ts';
+import { readFact, toWitness } from '../../../../sim-core/checkers/claims/stated.ts';
 import {
   ACTED_BEFORE_THE_DATA,
   READ_OLDER_THAN_ACKNOWLEDGED,

@@ -2,11 +2,11 @@
  * Claims about a node (rank) that misses a root update (`setroot`), and about the clients that
  * depend on that update.
  */
-import { count } from '../../../../sim-core/base/format.ts';
-import { holds, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { holds, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { RANKS_CATCH_UP, WATCHER_NEVER_NOTIFIED } from './words/gap-claim-words.ts';
 

@@ -1,8 +1,8 @@
 /** Claims about a key's latest value, on hand-written runs in which rank 0 crashes. */
 import { describe, expect, it } from 'vitest';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
-import { crashes, reports } from '../../../../sim-core/testing/request-events.ts';
-import { judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { crashes, reports } from '../../../../sim-core/testing/events/request-events.ts';
+import { judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { watcherNeverNotified } from './gap-claims.ts';
 import { learnsTheLast } from './order-claims.ts';
 import { latestKnown } from './stream-claims.ts';

@@ -3,8 +3,8 @@
  * latest value.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 
 /** Events that the tracker observes. */

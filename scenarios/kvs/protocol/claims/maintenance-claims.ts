@@ -1,25 +1,29 @@
 /** Claims about an announcement: which workers learn of it, and at what cost. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   serializeState,
   projectMap,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { timeBetween, eventCount, type Measure } from '../../../../sim-core/checkers/measure.ts';
-import { NEEDS_TIME } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import {
+  timeBetween,
+  eventCount,
+  type Measure,
+} from '../../../../sim-core/checkers/claims/measure.ts';
+import { NEEDS_TIME } from '../../../../sim-core/checkers/claims/memory.ts';
 import {
   eventually,
   judgeMissingEvent,
   onOperationEnd,
 } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   EARLY_BIRD_NEVER_KNOWS,

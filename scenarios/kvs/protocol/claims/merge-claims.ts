@@ -1,19 +1,19 @@
 /** Claims about the responses that clients get for merged commits. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   createHistoryRecorder,
   type HistoryOperation,
-} from '../../../../sim-core/checkers/history.ts';
-import { serializeState, countValues } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/histories/history.ts';
+import { serializeState, countValues } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { eventually, onOperationEnd } from '../../../../sim-core/checkers/progress/eventually.ts';
 import {
   BAD_COMMIT_REJECTED,

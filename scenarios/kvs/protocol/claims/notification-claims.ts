@@ -4,7 +4,7 @@
  * notification mechanism.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { count, formatAlternatives } from '../../../../sim-core/base/format.ts';
+import { count, formatAlternatives } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
@@ -12,11 +12,11 @@ import {
   type ClaimInfo,
   type Judgement,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
-import { stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { stateUntilDecided } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   EVERY_STATE_IN_ORDER,

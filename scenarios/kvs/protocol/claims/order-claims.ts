@@ -8,11 +8,11 @@ import {
   violated,
   type Claim,
   type ClaimInfo,
-} from '../../../../sim-core/checkers/claim.ts';
-import type { Judgement, RunEnd } from '../../../../sim-core/checkers/claim.ts';
-import { serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import type { Judgement, RunEnd } from '../../../../sim-core/checkers/claims/claim.ts';
+import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { IS_ANSWERED, LEARNS_THE_LAST, OLDER_AFTER_NEWER } from './words/order-claim-words.ts';
 

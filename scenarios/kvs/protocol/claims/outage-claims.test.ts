@@ -1,11 +1,16 @@
 /** Claims about broker crashes and announcements, on hand-written runs. */
 import { describe, expect, it } from 'vitest';
-import { caused, crashes, sends, reports } from '../../../../sim-core/testing/request-events.ts';
+import {
+  caused,
+  crashes,
+  sends,
+  reports,
+} from '../../../../sim-core/testing/events/request-events.ts';
 import {
   event,
   judgeEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import {
   earlyBirdNeverKnows,
   everybodyKnows,

@@ -6,17 +6,17 @@ import {
   type Claim,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
-import { createHistoryRecorder } from '../../../../sim-core/checkers/history.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
 import {
   serializeState,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import type { Observer } from '../../../../sim-core/checkers/observer.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import type { Observer } from '../../../../sim-core/checkers/claims/observer.ts';
 import { eventually } from '../../../../sim-core/checkers/progress/eventually.ts';
 import { formatValue } from '../../../../sim-core/checkers/models/format-value.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { trackFailures, type FailureTracker, type Tree } from '../flux/index.ts';
 import {
   ALL_IS_WRITTEN,

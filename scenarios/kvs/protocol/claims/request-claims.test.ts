@@ -1,11 +1,11 @@
 /** Claims about requests and responses through the KVS, on hand-written runs. */
 import { describe, expect, it } from 'vitest';
-import { begins, ends } from '../../../../sim-core/testing/request-events.ts';
+import { begins, ends } from '../../../../sim-core/testing/events/request-events.ts';
 import {
   event,
   judgeEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { eachRequestWritten, requestForgotten, servedTwice } from './request-claims.ts';
 
 const requests = [{ client: 'A', response: 'A.response' }];

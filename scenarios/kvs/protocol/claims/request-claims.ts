@@ -3,22 +3,25 @@
  * is committed, because the clerk may crash afterwards and only the store has a record.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type ClaimInfo,
-} from '../../../../sim-core/checkers/claim.ts';
-import type { Judgement, RunEnd } from '../../../../sim-core/checkers/claim.ts';
-import { createHistoryRecorder, POINT_FACTS } from '../../../../sim-core/checkers/history.ts';
-import { serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import type { Judgement, RunEnd } from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  createHistoryRecorder,
+  POINT_FACTS,
+} from '../../../../sim-core/checkers/histories/history.ts';
+import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import {
   eachEventually,
   judgeMissingEvent,
 } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import {
   EACH_REQUEST_WRITTEN,
   REQUEST_FORGOTTEN,

@@ -2,17 +2,17 @@
  * Claims about a key used as a stream of values. A writer reports a `believes` fact when its value
  * is acknowledged, and the watcher reports one for each notification.
  */
-import { count, formatAlternatives } from '../../../../sim-core/base/format.ts';
+import { count, formatAlternatives } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   type Claim,
   type ClaimInfo,
   type Judgement,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
-import { serializeState, countValues } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { serializeState, countValues } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { HISTORY_INFERRED, LATEST_KNOWN, VALUE_NEVER_SEEN } from './words/stream-claim-words.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
@@ -12,16 +12,16 @@ import {
   type ClaimInfo,
   type Judgement,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   serializeState,
   projectMap,
   countValues,
   type MonitorState,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { KNOWS_IN_THE_END, STALE_PAIR, TRANSITION_MISSED } from './words/trigger-claim-words.ts';
 

@@ -3,9 +3,17 @@
  * notification may still have been in flight.
  */
 import { describe, expect, it } from 'vitest';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
-import { begins, ends, sends, reports } from '../../../../sim-core/testing/request-events.ts';
-import { judgeEvents, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  begins,
+  ends,
+  sends,
+  reports,
+} from '../../../../sim-core/testing/events/request-events.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { watcherNeverNotified } from './gap-claims.ts';
 import { earlyBirdNeverKnows, lateJoinerNeverKnows } from './maintenance-claims.ts';
 import { everyStateInOrder, statesMissed } from './notification-claims.ts';

@@ -1,10 +1,10 @@
 /** Claims about a value that changes while its watchers keep the old one permanently. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { holds, type Claim, type ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import { serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
+import { holds, type Claim, type ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
+import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { nameError } from '../../../../sim-core/trace/words/errors.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { VALUE_CHANGES } from './words/unheard-claim-words.ts';

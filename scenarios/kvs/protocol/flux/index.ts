@@ -15,7 +15,7 @@ import {
   definePart,
   type NodeSpec,
   type Part,
-} from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/part.ts';
 import { brokerMachine, type BrokerConfig } from './nodes/broker.machine.ts';
 import { handleMachine, timeoutHandleMachine } from './nodes/handle.machine.ts';
 import { isBroker, rankName } from './nodes/rules.ts';

@@ -4,13 +4,13 @@
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
 import { runWorld } from '../../../../sim-core/kernel/run-world.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
-import { standardStepper } from '../../../../sim-core/kernel/stepper.ts';
-import { BOUNDS } from '../../../../sim-core/kernel/world.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
+import { standardStepper } from '../../../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS } from '../../../../sim-core/kernel/world/world.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance, rankName, start } from './index.ts';
 import { echoService } from './testing/echo.ts';

@@ -1,8 +1,8 @@
 /** Clients that provide services, and clients that restart. */
 import { expect, it } from 'vitest';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { runTiny } from '../../../../sim-core/testing/tiny.ts';
 import { programPart } from '../../../shared/program/index.ts';

@@ -2,7 +2,7 @@
  * KVS client API: the calls of `libkvs` without their `flux_kvs_` prefix, made through the client's
  * handle.
  */
-import type { PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
 import { ERRNO, errorName, invoke, start, type Response, type Rpc } from '../flux/index.ts';
 import { PRIMARY, type Version } from './messages.ts';
 import type { CommitFlag, Op } from './transaction.ts';

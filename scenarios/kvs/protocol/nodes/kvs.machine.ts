@@ -23,8 +23,8 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import * as leading from './leader.ts';
 import { PRIMARY, type KvsInput, type Setroot, type Version } from './messages.ts';
 import * as objects from './objects.ts';

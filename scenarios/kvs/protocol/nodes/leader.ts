@@ -5,8 +5,8 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { ERRNO, publish, respond } from '../flux/index.ts';
 import { resolveValue } from './lookup.ts';
 import {

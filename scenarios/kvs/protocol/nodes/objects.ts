@@ -2,8 +2,8 @@
  * Object fetching and lookups on every rank. A lookup reads one snapshot from start to finish, even
  * if the root changes while its objects are fetched.
  */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { ERRNO, respond, type Response } from '../flux/index.ts';
 import { lookup, type LookupResult } from './lookup.ts';
 import type { Load, LoadResponse, Lookup, LookupFields, LookupPlus, Version } from './messages.ts';

@@ -5,8 +5,8 @@
  * `wait-version.ts` for version waits and `leader.ts` for the rules of rank 0.
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
-import type { KeyedTimer, PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { KeyedTimer, PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { ERRNO, respond, rpc, subscribe, type Msg, type Response } from '../flux/index.ts';
 import type {
   Commit,

@@ -1,6 +1,6 @@
 /** `kvs.wait-version`: a request that waits until its rank has a given version or a newer one. */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { respond } from '../flux/index.ts';
 import type { Getroot, InNamespace, WaitVersion } from './messages.ts';
 import { saveInput, replayInput, findRoot, getRootVersion, withRoot, type Kvs } from './rules.ts';

@@ -18,8 +18,8 @@ import {
   open,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { MonitorInput, WatcherInput, WatchLookup } from './watch-messages.ts';
 import * as watcher from './watcher.ts';
 import type { Watcher } from './watcher.ts';

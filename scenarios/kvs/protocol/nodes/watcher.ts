@@ -6,8 +6,8 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { canonical, type Json } from '../../../../sim-core/base/json.ts';
-import type { PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { ERRNO, respond, rpc, type Msg, type Response } from '../flux/index.ts';
 import type { LoadResponse, LookupPlusResponse, Version } from './messages.ts';
 import type { Blobref, TreeObj, Val } from './treeobj.ts';

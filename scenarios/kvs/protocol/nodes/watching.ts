@@ -2,7 +2,7 @@
  * Rules of the `kvs-watch` module on every rank (`kvs-watch.c`). It tracks the roots of watched
  * namespaces and passes them to each watcher. Each watcher is a separate instance.
  */
-import type { Close, Open, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { Close, Open, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { ERRNO, respond, rpc, getSender, subscribe, type Response } from '../flux/index.ts';
 import type {
   NamespaceCreated,

@@ -8,8 +8,8 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   connectedProgram,
   respondToRequest,

@@ -2,10 +2,10 @@
  * The watches of a client that follows a user's commands. Each notification becomes a note for the
  * user, and a `believes` fact for the claims in `console-claims.ts`.
  */
-import { formatList } from '../../../../sim-core/base/format.ts';
-import type { Effect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { HandlerResult } from '../../../../sim-core/kernel/machine.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
+import type { Effect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { HandlerResult } from '../../../../sim-core/kernel/parts/machine.ts';
 import { cancel, errorName, type Response } from '../flux/index.ts';
 import * as kvs from '../nodes/calls.ts';
 import { normalizeKey } from '../nodes/treeobj.ts';

@@ -2,10 +2,14 @@
  * A KVS client that follows a user's commands. Commits and lookups wait in a queue. Watches start
  * at once, and start again after a reconnect. The watches' rules are in `console-watches.ts`.
  */
-import type { CommandInput, CommandSpecs } from '../../../../sim-core/kernel/command-spec.ts';
-import type { Effect } from '../../../../sim-core/kernel/effects.ts';
-import { defineMachine, handle, type HandlerResult } from '../../../../sim-core/kernel/machine.ts';
-import { definePart, type Part } from '../../../../sim-core/kernel/part.ts';
+import type { CommandInput, CommandSpecs } from '../../../../sim-core/kernel/parts/command-spec.ts';
+import type { Effect } from '../../../../sim-core/kernel/parts/effects.ts';
+import {
+  defineMachine,
+  handle,
+  type HandlerResult,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import { definePart, type Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { COMMS_ERROR, invoke, reconnect, type HandleResult } from '../flux/index.ts';
 import * as kvs from '../nodes/calls.ts';
 import type { Op } from '../nodes/transaction.ts';

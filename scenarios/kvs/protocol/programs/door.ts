@@ -3,8 +3,8 @@
  * event. Two lookups can be in flight at once. The variants differ in how the responses are used.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   connectedProgram,
   invoke,

@@ -2,10 +2,10 @@
  * An admin that changes a limit, a governor that watches it, and a logger that writes other keys.
  * The logger's writes create a later version, which can arrive after the admin's version is lost.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { connectedProgram, type HandleResult, type Response } from '../flux/index.ts';
 import { asks, waits } from '../../../shared/program/index.ts';
 import * as kvs from '../nodes/calls.ts';

@@ -3,10 +3,10 @@
  * are either an `agent` module on every rank, or clients that may join late.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import { call, defineMachine, fact, when } from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import { definePart, type Part } from '../../../../sim-core/kernel/part.ts';
+import { call, defineMachine, fact, when } from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import { definePart, type Part } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   connectedProgram,
   invoke,

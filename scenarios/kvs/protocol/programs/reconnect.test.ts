@@ -1,7 +1,7 @@
 /** Reconnecting programs, which miss the events published while they were disconnected. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { runTiny } from '../../../../sim-core/testing/tiny.ts';
 import { fluxClient, fluxInstance } from '../flux/index.ts';

@@ -2,10 +2,10 @@
  * Client side of requests and responses through the KVS. A client writes its request and waits for
  * the clerk's response (`clerk.ts`).
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { connectedProgram, invoke, type HandleResult } from '../flux/index.ts';
 import { asks, waits } from '../../../shared/program/index.ts';
 import * as kvs from '../nodes/calls.ts';

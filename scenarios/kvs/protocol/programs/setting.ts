@@ -3,8 +3,8 @@
  * in how it is changed and in the watch flags.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { connectedProgram, errorName, type HandleResult, type Response } from '../flux/index.ts';
 import { asks, waits } from '../../../shared/program/index.ts';
 import * as kvs from '../nodes/calls.ts';

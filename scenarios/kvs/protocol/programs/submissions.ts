@@ -3,8 +3,8 @@
  * each value. The key is used as an event stream.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { connectedProgram, type HandleResult, type Response } from '../flux/index.ts';
 import { asks, waits } from '../../../shared/program/index.ts';
 import * as kvs from '../nodes/calls.ts';

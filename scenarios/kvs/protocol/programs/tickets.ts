@@ -3,7 +3,7 @@
  * its position. One more client sends an invalid commit.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { connectedProgram, type HandleResult } from '../flux/index.ts';
 import { asks, waits } from '../../../shared/program/index.ts';
 import * as kvs from '../nodes/calls.ts';

@@ -1,7 +1,7 @@
 /** Client that makes calls in sequence and waits for each response. */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import type { HandleResult } from '../flux/index.ts';
 import { asks, programPart, waits } from '../../../shared/program/index.ts';
 import * as kvs from '../nodes/calls.ts';

@@ -22,7 +22,7 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import {
   runStoryBySecond,
   type Chapter,

@@ -1,7 +1,7 @@
 /** Transcript format of the KVS stories: requests, responses and each rank's version. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
 import { errorName, type Response } from '../flux/index.ts';
 import { getText } from '../nodes/calls.ts';
 import { PRIMARY } from '../nodes/messages.ts';

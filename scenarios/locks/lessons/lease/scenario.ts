@@ -1,7 +1,7 @@
 /** Scenario: two processes, a Redis lock and a file. The variants differ in their fencing. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import { when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, pause, resume, THAT_NODE } from '../../../../sim-core/network/faults.ts';
 import {
   anUpdateIsWritten,

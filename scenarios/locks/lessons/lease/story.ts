@@ -1,5 +1,5 @@
 /** Story steps of the lease lesson. Either process may be the one that is paused. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { prose, type Beat } from '../../../shared/vocabulary.ts';
 
 const RESUMED: Pattern = { kind: 'resume' };

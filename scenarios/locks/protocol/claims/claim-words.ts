@@ -1,5 +1,5 @@
 /** Descriptions of the thread and lock claims, which `claims.ts` checks. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const PYTHON = 'Python documentation: threading';
 const RWLOCK = 'RWLock, majid.info (2004)';

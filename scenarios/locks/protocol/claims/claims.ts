@@ -1,16 +1,16 @@
 /** Thread and lock claims. They read only facts and operations. */
-import { count } from '../../../../sim-core/base/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
-import { createHistoryRecorder } from '../../../../sim-core/checkers/history.ts';
-import { serializeState, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver } from '../../../../sim-core/checkers/observer.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
+import { serializeState, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver } from '../../../../sim-core/checkers/claims/observer.ts';
 import { lostUpdate } from '../../../../sim-core/checkers/lost-update.ts';
 import {
   eventually,
   judgeMissingEvent,
 } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../../sim-core/checkers/waiting/deadlock.ts';
 import { leftWaiting } from '../../../../sim-core/checkers/waiting/left-waiting.ts';
 import { mutualExclusion } from '../../../../sim-core/checkers/waiting/mutual-exclusion.ts';

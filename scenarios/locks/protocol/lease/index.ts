@@ -5,7 +5,7 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { defineNode, definePart, type NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import { defineNode, definePart, type NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import { redisClient } from '../../../shared/redis/index.ts';
 import { holder, type HolderConfig, type HolderTimings } from './programs/holder.ts';
 import { storageClientMachine } from './nodes/storage-client.machine.ts';

@@ -1,6 +1,6 @@
 /** Fencing tokens across a restart of the storage. */
 import { expect, it } from 'vitest';
-import { standardStepper } from '../../../../sim-core/kernel/stepper.ts';
+import { standardStepper } from '../../../../sim-core/kernel/parts/stepper.ts';
 import { storageMachine } from './nodes/storage.machine.ts';
 
 const START = {

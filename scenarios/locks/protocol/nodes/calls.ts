@@ -1,5 +1,5 @@
 /** Lock calls, made by a thread to a lock in the same process. */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { AcquireCall, ReleaseCall } from './messages.ts';
 
 /** Blocks the thread until the lock returns a `result`. */

@@ -1,5 +1,5 @@
 /** Lock facts, which report the holders and waiters of a lock. */
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { toRequest, findWokenWaiter } from './transitions.ts';
 import { findHolder, type LockRequest, type Lock, type LockRules } from './lock.ts';
 import { getMode, type AcquireCall, type ReleaseCall, type TimeoutEvent } from './messages.ts';

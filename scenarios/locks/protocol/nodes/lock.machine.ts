@@ -19,8 +19,8 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { KeyedTimer, PartCall } from '../../../../sim-core/kernel/effects.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { KeyedTimer, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { createTransitions, findWokenWaiter } from './transitions.ts';
 import type { Lock, LockRules } from './lock.ts';
 import {

@@ -3,8 +3,8 @@
  * Accessing several locations takes several calls, which other threads can interleave with.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { call, defineMachine, update, when } from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import { call, defineMachine, update, when } from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 
 type Memory = {
   readonly places: { readonly [place: string]: Cell };

@@ -3,7 +3,7 @@
  * (2004), which is widely copied in the Python community.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 
 /** A call that may block. It returns a result when the thread gets the lock or gives up. */
 export interface AcquireCall {

@@ -1,5 +1,5 @@
 /** Lock transitions: the effect of each call under the rules of a lock type. */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { removeHolder, addHolder, type LockRequest, type Lock, type LockRules } from './lock.ts';
 import {
   FOREVER,

@@ -1,7 +1,7 @@
 /** Thread that makes a fixed list of calls to locks. It ends early if it does not get a lock. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { waits } from '../../../shared/program/index.ts';
 import { blocksFor, thread, type CallResult } from './thread.ts';
 

@@ -7,8 +7,8 @@
  *         with lock:
  *             print("Got the lock twice.")
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { waits } from '../../../shared/program/index.ts';
 import { acquire, release } from '../nodes/calls.ts';
 import { blocksFor, thread } from './thread.ts';

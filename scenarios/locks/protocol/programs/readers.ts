@@ -2,10 +2,10 @@
  * Reader and writer threads for a two-line file. Neither operation is atomic, so a reader may see
  * one line of the old file and one of the new.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { Begin, End } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Begin, End } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, waits, type Path, type ProgramState } from '../../../shared/program/index.ts';
 import { acquire, release } from '../nodes/calls.ts';
 import { blocksFor, read, thread, write, type CallResult } from './thread.ts';

@@ -1,7 +1,7 @@
 /** Thread: a program that has its own lane and is shown as blocked while it waits. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { asks, programPart, type Program, type Target } from '../../../shared/program/index.ts';
 import type { MemoryResult } from '../nodes/memory.machine.ts';
 import type { LockResult } from '../nodes/messages.ts';

@@ -7,9 +7,9 @@
  *                       +------- letting go <----+
  *   releases first   reading --> thinking --> letting go --> acquiring to write --> writing
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, waits } from '../../../shared/program/index.ts';
 import { acquire, release } from '../nodes/calls.ts';
 import { blocksFor, read, thread, write, type CallResult } from './thread.ts';

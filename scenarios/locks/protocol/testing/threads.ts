@@ -2,9 +2,9 @@
  * Lock test harness. Threads of one process call a lock in sequence, and the results are recorded.
  */
 import { WaitForGraph } from '../../../../sim-core/checkers/waiting/wait-for.ts';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
-import { defineNode } from '../../../../sim-core/kernel/part.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
+import { defineNode } from '../../../../sim-core/kernel/parts/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { acting, playNodes } from '../../../shared/zeromq/testing/puppet.ts';
 import { lock, type LockKind } from '../index.ts';
 import type { Lock } from '../nodes/lock.ts';

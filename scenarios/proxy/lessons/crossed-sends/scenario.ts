@@ -3,7 +3,7 @@
  */
 import { ms } from '../../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { allAsk, deadlock, waitsForever } from '../../protocol/claims/call-claims.ts';
 import { component } from '../../protocol/index.ts';
 import { asking, type WaitStrategy } from '../../protocol/programs/asking.ts';

@@ -1,7 +1,7 @@
 /** Scenario: a worker is killed and replaced. Its Redis entry either stays or expires. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms, seconds, type Micros } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import { waitsForever, waitsForTheDead, workIsDone } from '../../protocol/claims/call-claims.ts';
 import { closeProxy, makeProxy, scatter } from '../../protocol/nodes/calls.ts';

@@ -5,7 +5,7 @@ import {
   MASTER_EXITS,
   STARTS_WITH_FEWER,
 } from '../../protocol/claims/process-claim-words.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { breaks, holds, prose, sometimes, type Lesson } from '../../../shared/vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 

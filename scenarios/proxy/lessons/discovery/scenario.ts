@@ -1,5 +1,5 @@
 /** Scenario: peer discovery. Variants differ in which workers start, and when. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { seconds } from '../../../../sim-core/base/time.ts';
 import { makeProxy, reply, send } from '../../protocol/nodes/calls.ts';
 import type { Version } from '../../protocol/nodes/messages.ts';

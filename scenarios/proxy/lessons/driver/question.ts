@@ -1,5 +1,5 @@
 /** Question: six tasks for a worker that is temporarily unreachable. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 

@@ -1,6 +1,6 @@
 /** Scenario: tasks for a temporarily unreachable worker, over two drivers. */
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, isolate } from '../../../../sim-core/network/faults.ts';
 import type { Network } from '../../../../sim-core/network/rules.ts';
 import { isend } from '../../protocol/nodes/calls.ts';

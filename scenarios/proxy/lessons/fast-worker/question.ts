@@ -1,5 +1,5 @@
 /** Question: the number of workers that three updates come from. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { timeFrom } from '../../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';
 import { getMessages } from '../trace-helpers.ts';

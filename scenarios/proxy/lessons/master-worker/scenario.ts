@@ -1,7 +1,7 @@
 /** Scenario: a master has a task for each worker. Variants differ in the calls that it uses. */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import { waitsForItsTurn, waitsForTheDead, workIsDone } from '../../protocol/claims/call-claims.ts';
 import * as calls from '../../protocol/nodes/calls.ts';

@@ -7,7 +7,7 @@ import { goesOnAtOnce, waitsForever, workIsDone } from '../../protocol/claims/ca
 import * as calls from '../../protocol/nodes/calls.ts';
 import { inOrder, rests, works } from '../../protocol/programs/in-order.ts';
 import { serving } from '../../protocol/programs/serving.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { Cluster, Scenario } from '../../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp, within } from '../../../shared/vocabulary.ts';
 import { createCluster, MASTER, nodeNames } from '../cluster.ts';

@@ -1,5 +1,5 @@
 /** Lesson: tasks that are sent to a worker while it is down. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { WAITS_FOREVER, WORK_IS_DONE } from '../../protocol/claims/call-claim-words.ts';
 import { EXECUTED_TWICE, TASK_LOST } from '../../protocol/claims/process-claim-words.ts';
 import {

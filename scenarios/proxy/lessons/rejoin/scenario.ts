@@ -1,7 +1,7 @@
 /** Scenario: a worker leaves and rejoins while the master keeps sending it tasks. */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { waitsForever, workIsDone } from '../../protocol/claims/call-claims.ts';
 import { makeProxy, receiveById, send } from '../../protocol/nodes/calls.ts';

@@ -1,5 +1,5 @@
 /** Question: how many times the master acts if its condition is a percentage of the workers. */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { RunHistory } from '../../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';
 import { getMessages } from '../trace-helpers.ts';

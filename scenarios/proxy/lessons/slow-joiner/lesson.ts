@@ -1,5 +1,5 @@
 /** Lesson: every process sleeps for 3 s to let the others get ready, which does not help. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { ALL_ASK, WAITS_FOREVER } from '../../protocol/claims/call-claim-words.ts';
 import { BROADCAST_IS_MISSED } from '../../protocol/claims/process-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../../shared/vocabulary.ts';

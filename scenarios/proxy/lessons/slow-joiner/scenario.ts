@@ -1,13 +1,13 @@
 /** Scenario: a master broadcasts as soon as it assumes that its workers are ready. */
 import { ms, seconds, type Micros } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { allAsk, waitsForever } from '../../protocol/claims/call-claims.ts';
 import { broadcast, makeProxy, receiveById } from '../../protocol/nodes/calls.ts';
 import { broadcastIsMissed } from '../../protocol/claims/process-claims.ts';
 import { greeting } from '../../protocol/programs/greeting.ts';
 import { inOrder, rests } from '../../protocol/programs/in-order.ts';
 import { serving } from '../../protocol/programs/serving.ts';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { Cluster, Scenario, MinimalModel } from '../../../../sim-core/lesson/scenario.ts';
 import {
   reliableNetwork,

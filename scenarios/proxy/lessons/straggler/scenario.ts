@@ -1,6 +1,6 @@
 /** Scenario: training rounds, each of which ends when two of three workers have replied. */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { batchMixesRounds, handlerIsCalled } from '../../protocol/claims/batch-claims.ts';
 import { workIsDone } from '../../protocol/claims/call-claims.ts';
 import { clearTable, isend, iscatter } from '../../protocol/nodes/calls.ts';

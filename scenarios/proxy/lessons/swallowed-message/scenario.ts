@@ -1,6 +1,6 @@
 /** Scenario: the master sends a request from its update handler while another worker checks in. */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { handlerIsCalled } from '../../protocol/claims/batch-claims.ts';
 import { arrivedAndNeverHandled, waitsForever } from '../../protocol/claims/call-claims.ts';
 import { isend, reply, send } from '../../protocol/nodes/calls.ts';

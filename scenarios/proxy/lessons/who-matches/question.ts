@@ -1,5 +1,5 @@
 /** Question: four names contain “worker”. Which of them does a rule for `worker` match? */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';
 import { getMessages } from '../trace-helpers.ts';
 

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about batches. The checks are in `batch-claims.ts`. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const DOCUMENT = 'MARO, Distributed Communication: Conditional Event Register Table';
 const SOURCE = 'MARO v0.3, registry_table.py';

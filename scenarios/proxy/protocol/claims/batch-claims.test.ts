@@ -1,6 +1,6 @@
 /** Batch claims on hand-written traces. M has a handler for updates from W1, W2 and W3. */
 import { describe, expect, it } from 'vitest';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import * as claims from './batch-claims.ts';
 import { TABLE_ERROR } from '../nodes/errors.ts';
 

@@ -1,16 +1,19 @@
 /** Claims about the batches that handlers receive. They are checked on the handlers' operations. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { formatList, count, formatTimes } from '../../../../sim-core/base/format.ts';
+import { formatList, count, formatTimes } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { serializeState, stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  serializeState,
+  stateUntilDecided,
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { readCrash, type TraceEvent } from '../../../../sim-core/trace/event.ts';
 import * as words from './batch-claim-words.ts';
 import { CallLog, listWork } from './call-log.ts';

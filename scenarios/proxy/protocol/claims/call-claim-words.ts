@@ -1,5 +1,5 @@
 /** Descriptions of the claims about calls and sessions. The checks are in `call-claims.ts`. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const DOCUMENT = 'MARO, Distributed Communication: Communication Primitives';
 const SOURCE = 'MARO v0.3, proxy.py, receive_by_id';

@@ -1,6 +1,6 @@
 /** Call claims on hand-written traces. M sends requests to W1 and W2. */
 import { describe, expect, it } from 'vitest';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import * as claims from './call-claims.ts';
 
 const begins = (node, type, key, request) =>

@@ -1,6 +1,6 @@
 /** Claims about blocking calls and message handling. They are checked on operations and facts. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { formatList, count } from '../../../../sim-core/base/format.ts';
+import { formatList, count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
@@ -10,18 +10,21 @@ import {
   type ClaimInfo,
   type Judgement,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
-import { serializeState, type MonitorState } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  serializeState,
+  type MonitorState,
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import {
   statelessObserver,
   startObserver,
   getObserverMemory,
   type Observer,
   type ObserverFactory,
-} from '../../../../sim-core/checkers/observer.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/observer.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../../sim-core/checkers/waiting/deadlock.ts';
 import * as words from './call-claim-words.ts';
 import { CallLog, BLOCKING_CALLS, listWork, type CallRecord } from './call-log.ts';

@@ -1,7 +1,7 @@
 /** Call log. Records the calls and work of a run from its operations. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { serializeState, projectMap } from '../../../../sim-core/checkers/monitor-state.ts';
+import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { LEFT_OPEN, type TraceEvent } from '../../../../sim-core/trace/event.ts';
 
 export interface CallRecord {

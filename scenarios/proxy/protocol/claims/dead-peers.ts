@@ -8,7 +8,7 @@ import {
   projectMap,
   serializeState,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 
 export const DEAD_PEER_EVENTS = ['crash', 'restart', 'open'] as const;

@@ -1,5 +1,5 @@
 /** Descriptions of the measures of work distribution. They are computed in `measures.ts`. */
-import type { MeasureInfo } from '../../../../sim-core/checkers/measure.ts';
+import type { MeasureInfo } from '../../../../sim-core/checkers/claims/measure.ts';
 
 export const PACKINGS: MeasureInfo = {
   name: 'packings',

@@ -3,7 +3,11 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { getHandlerCall } from '../nodes/batches.ts';
 import { PACKINGS, UNTIL_IT_IS_HANDLED, UNTIL_THE_LAST_REPLY } from './measure-words.ts';
-import { timeBetween, eventCount, type Measure } from '../../../../sim-core/checkers/measure.ts';
+import {
+  timeBetween,
+  eventCount,
+  type Measure,
+} from '../../../../sim-core/checkers/claims/measure.ts';
 
 /**
  * Matches a socket `send` with this tag. Each `send` serializes its message once, however many

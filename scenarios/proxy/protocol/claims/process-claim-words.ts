@@ -1,5 +1,5 @@
 /** Descriptions of the claims about process startup, exit and rejoining. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const SOURCE = 'MARO v0.3, proxy.py';
 

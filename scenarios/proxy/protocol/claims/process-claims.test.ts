@@ -1,6 +1,6 @@
 /** Process and task claims on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import * as claims from './process-claims.ts';
 
 const ends = (node, exit) => event('crash', { node, data: exit === undefined ? null : { exit } });

@@ -2,7 +2,7 @@
  * Claims about process startup, exit and rejoining. They are checked on operations, facts and
  * crashes.
  */
-import { formatList, count, formatEach } from '../../../../sim-core/base/format.ts';
+import { formatList, count, formatEach } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import {
   holds,
@@ -10,12 +10,12 @@ import {
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { serializeState, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver, type Observer } from '../../../../sim-core/checkers/observer.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { serializeState, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver, type Observer } from '../../../../sim-core/checkers/claims/observer.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { NON_RESTART_EXIT_CODE } from '../nodes/errors.ts';
 import { checkEachEvent, checkCalls, type FinalCalls } from './call-claims.ts';

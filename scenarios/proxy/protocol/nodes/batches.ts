@@ -1,5 +1,5 @@
 /** Handler batches, extracted from the handlers' operations in a trace. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';

@@ -9,7 +9,7 @@
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Begin, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { Begin, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { sendTo } from '../../../shared/zeromq/index.ts';
 import { afterReply, replyTo, type Message, type Reply, type SessionType } from './messages.ts';
 import { isListed, getPeers, senderTo, type Call, type Proxy } from './proxy.ts';

@@ -1,7 +1,7 @@
 /** Program API: the methods of `Proxy` and `RegisterTable`. Each call returns a `result`. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { BroadcastCall, Draft, ScatterCall } from './calling.ts';
 import type { Message, Reply } from './messages.ts';
 

@@ -6,9 +6,15 @@
 import type { AnyStateMachine } from 'xstate';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Address } from '../../../../sim-core/base/names.ts';
-import { call, defineMachine, send, update, when } from '../../../../sim-core/kernel/machine.ts';
-import type { Outgoing, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import {
+  call,
+  defineMachine,
+  send,
+  update,
+  when,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Outgoing, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { Received } from '../../../shared/zeromq/index.ts';
 
 type Endpoint = {

@@ -7,9 +7,9 @@
  *     HKEYS group:master                            keeps only the expected number
  *     HMGET group:master master_1                   one may have left meanwhile
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { redis } from '../../../shared/redis/index.ts';
 import { getPeerTypes, type Peer, type Proxy } from './proxy.ts';
 import { queryPeers, getHashKey } from './redis-entries.ts';

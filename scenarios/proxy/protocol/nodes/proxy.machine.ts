@@ -24,7 +24,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import type { Received } from '../../../shared/zeromq/index.ts';
 import * as answering from './results.ts';
 import * as calling from './calling.ts';

@@ -4,7 +4,7 @@
  */
 import { compareNames, type Address, type NodeId } from '../../../../sim-core/base/names.ts';
 import { ms, seconds, type Micros } from '../../../../sim-core/base/time.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { PythonException } from './errors.ts';
 import type { Message, Version } from './messages.ts';
 

@@ -10,8 +10,8 @@
  *
  * After its first read, the proxy reads one message ahead from each socket.
  */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
 import { recvFrom, type Received } from '../../../shared/zeromq/index.ts';
 import { getSessionIds, isOwnSession, newCall } from './calling.ts';

@@ -9,8 +9,8 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { KeyedTimer, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { KeyedTimer, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { redis } from '../../../shared/redis/index.ts';
 import { nextOutgoing, isUnknownPeer } from './calling.ts';
 import { hasAllTypes, type RedisReply } from './joining.ts';

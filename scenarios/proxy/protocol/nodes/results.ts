@@ -1,6 +1,6 @@
 /** Call completion. A call ends with a result, an exception or the exit of the process. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { End, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { End, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import {
   KILL_ALL_EXIT_CODE,
   NON_RESTART_EXIT_CODE,

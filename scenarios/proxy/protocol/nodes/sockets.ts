@@ -3,7 +3,7 @@
  * incarnation's ports. There is one PUSH socket per peer, and a single PUB socket that connects to
  * every peer's SUB. For both PUSH and PUB, the sender connects and the receiver binds.
  */
-import type { Close, Open, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { Close, Open, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { callSocket, connectTo } from '../../../shared/zeromq/index.ts';
 import { newCall } from './calling.ts';
 import { getPeers, getPort, receiverAt, senderTo, type Proxy } from './proxy.ts';

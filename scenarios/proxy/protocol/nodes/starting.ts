@@ -10,7 +10,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import * as answering from './results.ts';
 import { newCall, toOperation } from './calling.ts';
 import { maroException, type PythonException } from './errors.ts';

@@ -4,10 +4,10 @@
  */
 import type { EventExpression, TableError } from '../../conditions/condition.ts';
 import * as tables from '../../conditions/register-table.ts';
-import { call, defineMachine, fact, update } from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import { definePart, type Part, type PartInput } from '../../../../sim-core/kernel/part.ts';
+import { call, defineMachine, fact, update } from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import { definePart, type Part, type PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { Message } from './messages.ts';
 
 export interface TableOptions {

@@ -8,13 +8,13 @@
  *   isend   working --> sending --> hearing one, or all until it is quiet
  *                               --> collecting --> serving ...
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, type ProgramState } from '../../../shared/program/index.ts';
 import {
   isend,

@@ -10,7 +10,7 @@
  * The loop has no `try`, so an exception terminates the process.
  */
 import type { AnyStateMachine } from 'xstate';
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Batch } from '../../conditions/register-table.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
 import {
@@ -21,10 +21,10 @@ import {
   fact,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Begin, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import { definePart, type Part } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import { definePart, type Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { TABLE_ERROR, UNCAUGHT } from '../nodes/errors.ts';
 import {
   exitWith,

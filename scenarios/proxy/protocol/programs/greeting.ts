@@ -6,10 +6,10 @@
  *                               ^            |
  *                               +--silence---+
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart } from '../../../shared/program/index.ts';
 import { ibroadcast, makeProxy, receive, type Message, type Result } from '../nodes/calls.ts';
 

@@ -9,11 +9,11 @@
  *       collecting: ({ asking }) => receiveById(asking),
  *     })
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { programPart, type Path, type ProgramState } from '../../../shared/program/index.ts';
 import { makeProxy, type Result } from '../nodes/calls.ts';
 

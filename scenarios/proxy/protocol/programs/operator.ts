@@ -2,9 +2,9 @@
  * Cluster operator. It sends a process SIGTERM a given time after the process starts. A restarted
  * process is left alone.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import { call, defineMachine, when } from '../../../../sim-core/kernel/machine.ts';
-import { definePart, type Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import { call, defineMachine, when } from '../../../../sim-core/kernel/parts/machine.ts';
+import { definePart, type Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { terminate } from '../nodes/calls.ts';
 
 type Operator = { readonly lives: number };

@@ -1,6 +1,6 @@
 /** Entry renewal. Renews the process's Redis entry three times per lifetime. Not part of MARO. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart } from '../../../shared/program/index.ts';
 import { redis } from '../../../shared/redis/index.ts';
 import type { Result } from '../nodes/calls.ts';

@@ -3,9 +3,9 @@
  *
  *   receiving --task--> working --> replying --> receiving ...
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, type ProgramState } from '../../../shared/program/index.ts';
 import {
   isend,

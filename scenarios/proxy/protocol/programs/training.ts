@@ -1,8 +1,8 @@
 /** Training worker. It repeatedly works and sends an update, without being asked. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart } from '../../../shared/program/index.ts';
 import { isend, makeProxy, type Result } from '../nodes/calls.ts';
 

@@ -2,9 +2,14 @@
  * Test program that calls its proxy at given times and stores the messages that it gets back. If
  * `reply` mutates a stored message, a second `reply` uses the mutated one.
  */
-import { call, defineMachine, setTimer, update } from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import { definePart, type Part } from '../../../../sim-core/kernel/part.ts';
+import {
+  call,
+  defineMachine,
+  setTimer,
+  update,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import { definePart, type Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { makeProxy, type Message, type Result } from '../nodes/calls.ts';
 
 /** A call and its time in microseconds. `about` names a message by the ID that it arrived with. */

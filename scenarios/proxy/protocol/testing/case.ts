@@ -3,9 +3,9 @@
  * in that file's format.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
-import { defineNode, type NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import type { PartReading } from '../../../../sim-core/kernel/recorder.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
+import { defineNode, type NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import type { PartReading } from '../../../../sim-core/kernel/events/recorder.ts';
 import { sendTo, socket } from '../../../shared/zeromq/index.ts';
 import { acting, playNodes } from '../../../shared/zeromq/testing/puppet.ts';
 import * as calls from '../nodes/calls.ts';

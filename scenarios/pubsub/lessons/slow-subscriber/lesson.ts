@@ -7,7 +7,7 @@ import {
   PUBLISHING_TOOK,
   SLOW_READER_HAS_GAPS,
 } from '../../protocol/claims/queue-claim-words.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { breaks, holds, prose, type Lesson } from '../../../shared/vocabulary.ts';
 
 const fine = {

@@ -2,7 +2,7 @@
  * Descriptions of the claims about message delivery, as shown in the catalogue. The monitors are in
  * `claims.ts`.
  */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const GUIDE = 'ZeroMQ guide, chapter 2';
 

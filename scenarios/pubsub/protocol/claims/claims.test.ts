@@ -1,7 +1,11 @@
 /** Tests of every pub/sub claim and measure on hand-written traces, both holding and violated. */
 import { describe, expect, it } from 'vitest';
-import { caused, crashes, reports } from '../../../../sim-core/testing/request-events.ts';
-import { event, judgeEvents, measureEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { caused, crashes, reports } from '../../../../sim-core/testing/events/request-events.ts';
+import {
+  event,
+  judgeEvents,
+  measureEvents,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { firstMessagesMissed, lastIsHeard, nothingLeftOut, publishingBegins } from './claims.ts';
 import { HEARTBEAT_NOT_SENT } from './health-claim-words.ts';
 import { heartbeatNotSent, shutdownHangs } from './health-claims.ts';

@@ -3,7 +3,7 @@
  * work with any publisher.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { formatList, count } from '../../../../sim-core/base/format.ts';
+import { formatList, count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
@@ -11,10 +11,10 @@ import {
   type ClaimInfo,
   type Judgement,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness } from '../../../../sim-core/checkers/claims/stated.ts';
 import {
   FIRST_MESSAGES_MISSED,
   LAST_IS_HEARD,

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about a blocked process. The monitors are in `health-claims.ts`. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const REPORT = 'Summary of My Explorative Work on the RPC Library, Publisher and Subscriber';
 

@@ -1,15 +1,15 @@
 /** Claims about the externally visible behaviour of a blocked process. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { NEEDS_TIME } from '../../../../sim-core/checkers/memory.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { NEEDS_TIME } from '../../../../sim-core/checkers/claims/memory.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { HEARTBEAT_NOT_SENT, SHUTDOWN_HANGS } from './health-claim-words.ts';
 

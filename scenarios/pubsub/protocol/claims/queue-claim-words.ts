@@ -1,8 +1,8 @@
 /**
  * Descriptions of the claims and measures about full queues. The monitors are in `queue-claims.ts`.
  */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../sim-core/checkers/claims/measure.ts';
 
 const HIGH_WATER_MARK = 'zmq_socket(3), ZMQ_PUB, “Action in mute state”: drop';
 

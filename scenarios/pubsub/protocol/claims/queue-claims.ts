@@ -1,6 +1,6 @@
 /** Claims and measures about full queues: missed messages and blocked publishers. */
 import { parseAddress, type NodeId } from '../../../../sim-core/base/names.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../../sim-core/base/time.ts';
 import {
   holds,
@@ -8,12 +8,12 @@ import {
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
-import { timeBetween, type Measure } from '../../../../sim-core/checkers/measure.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { stateUntilDecided } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { timeBetween, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { createDeliveryClaim } from './claims.ts';
 import { formatRange, listDistinct, type NumberEvent } from '../nodes/delivery-record.ts';

@@ -1,7 +1,7 @@
 /** Calls from a program to its node's Publisher or Subscriber, and their results. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { Result } from './messages.ts';
 
 export function openPublisher(): PartCall {

@@ -7,9 +7,15 @@
  *        --received `more` / add to the credit, send what is due, recv--> open
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { begin, call, defineMachine, end, update } from '../../../../sim-core/kernel/machine.ts';
-import type { End, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import {
+  begin,
+  call,
+  defineMachine,
+  end,
+  update,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { End, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../../../shared/zeromq/index.ts';
 import { resultFor } from './calls.ts';
 import type { OpenCall, PublishCall } from './messages.ts';

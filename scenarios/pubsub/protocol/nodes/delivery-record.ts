@@ -4,9 +4,9 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { parseAddress, type NodeId } from '../../../../sim-core/base/names.ts';
-import { createHistoryRecorder } from '../../../../sim-core/checkers/history.ts';
-import { serializeState, projectMap } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
+import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 
 /** A number, and the index of the event in which it was published or received. */

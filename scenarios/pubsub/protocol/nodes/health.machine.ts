@@ -4,9 +4,9 @@
  *
  *   beating --period--> beating          beating --ended / send `stopped`--> over
  */
-import { defineMachine, send } from '../../../../sim-core/kernel/machine.ts';
-import type { Outgoing } from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import { defineMachine, send } from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 
 type Health = {
   /** Address to which heartbeats are sent. */

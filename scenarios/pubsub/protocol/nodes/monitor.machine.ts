@@ -7,10 +7,16 @@
  *        ^ |heartbeat           |     / begin,    --grace / end (fail)--> over
  *        +-+--------------------+       send `stop`
  */
-import { begin, defineMachine, end, fact, send } from '../../../../sim-core/kernel/machine.ts';
-import type { Begin, End, Outgoing } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import {
+  begin,
+  defineMachine,
+  end,
+  fact,
+  send,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 
 type Monitor = {
   /** The monitored node. */

@@ -7,9 +7,15 @@
  * A send on a PUB socket completes immediately. An XPUB may stay in `sending` until all subscribers
  * have room (`XPUB_NODROP`). An XPUB can also read subscriptions, with the `subscription` call.
  */
-import { begin, call, defineMachine, end, update } from '../../../../sim-core/kernel/machine.ts';
-import type { Begin, End, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import {
+  begin,
+  call,
+  defineMachine,
+  end,
+  update,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   callSocket,
   recvFrom,

@@ -9,9 +9,15 @@
  * on the thread, and the socket can then share the thread.
  */
 import type { AnyStateMachine } from 'xstate';
-import { begin, call, defineMachine, end, update } from '../../../../sim-core/kernel/machine.ts';
-import type { Begin, End, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import {
+  begin,
+  call,
+  defineMachine,
+  end,
+  update,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../../../shared/zeromq/index.ts';
 import { resultFor } from './calls.ts';
 import type { OpenCall, ReceiveCall } from './messages.ts';

@@ -10,8 +10,8 @@
  *   or            running --stop / zmq_ctx_term--> terminating (blocked) --> joining ...
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { programPart, asks } from '../../../shared/program/index.ts';
 import { callSocket } from '../../../shared/zeromq/index.ts';
 import { closeSubscriber, openSubscriber, receive } from '../nodes/calls.ts';

@@ -13,8 +13,8 @@
  * monitor reports, starts a new round of hellos. Only the replies to the current round count.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits, type ProgramState } from '../../../shared/program/index.ts';
 import { recvFrom, sendTo, type Received, type SentInput } from '../../../shared/zeromq/index.ts';
 import { nextSubscription, openPublisher, publish } from '../nodes/calls.ts';

@@ -8,7 +8,7 @@
  * connection breaks, a REQ socket would wait forever, so the program reopens its sockets.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits, type Path } from '../../../shared/program/index.ts';
 import { recvFrom, sendTo, type Received, type SentInput } from '../../../shared/zeromq/index.ts';
 import { closeSubscriber, openSubscriber, receive } from '../nodes/calls.ts';

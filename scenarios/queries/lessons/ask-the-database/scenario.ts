@@ -1,6 +1,6 @@
 /** Scenario whose variants record a running query in the database, in Redis or nowhere. */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import {
   anotherAsks,

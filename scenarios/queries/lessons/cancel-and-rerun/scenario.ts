@@ -2,9 +2,9 @@
  * Scenario in which a query is cancelled and rerun in another process while its first owner keeps
  * working.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { aResultIsThere } from '../../protocol/claims/claims.ts';
 import { flowRedis, query } from '../../protocol/index.ts';
 import { failedThoughThere, oldOwnerEndsNewRun } from '../../protocol/claims/state-claims.ts';

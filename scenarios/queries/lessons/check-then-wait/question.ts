@@ -1,5 +1,5 @@
 /** Question: can a query appear to be neither running nor queued? */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { pickEarlier } from '../../../../sim-core/lesson/run-history.ts';
 import { COMPUTED } from '../../protocol/claims/claim-words.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';

@@ -1,5 +1,5 @@
 /** Lesson on orphaned jobs. The registry shows a query as executing after its owner has crashed. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   A_RESULT_IS_THERE,
   OLD_OWNER_ENDS_NEW_RUN,

@@ -3,7 +3,7 @@
  * for Q.
  */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, pause, restart, resume } from '../../../../sim-core/network/faults.ts';
 import { aResultIsThere, paidTwice, waitsForEver } from '../../protocol/claims/claims.ts';
 import { flowRedis, query } from '../../protocol/index.ts';

@@ -1,7 +1,7 @@
 /**
  * Lesson on cached failures. After one lost connection, a query is accepted again but never rerun.
  */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   NEVER_RUN_AGAIN,
   AN_ERROR_FOR_A_RESULT,

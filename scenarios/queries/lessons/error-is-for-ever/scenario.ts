@@ -1,6 +1,6 @@
 /** Scenario in which a process loses its database connection once while it runs the query. */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { errorForAResult, isAccepted } from '../../protocol/claims/claims.ts';
 import { clientHasTheResult } from '../../protocol/claims/http-claims.ts';
 import { flowApi, query } from '../../protocol/index.ts';

@@ -1,6 +1,6 @@
 /** Scenario in which A registers a new query while B stores it. */
 import { seconds } from '../../../../sim-core/base/time.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import { isAccepted } from '../../protocol/claims/claims.ts';
 import { flowRedis, query } from '../../protocol/index.ts';

@@ -1,6 +1,6 @@
 /** Scenario in which a client requests the cached result of Q while FlowMachine restarts. */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { aResultIsThere, paidTwice, waitsForEver } from '../../protocol/claims/claims.ts';
 import { clientHasTheResult } from '../../protocol/claims/http-claims.ts';

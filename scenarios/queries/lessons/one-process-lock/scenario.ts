@@ -3,7 +3,7 @@
  * it twice.
  */
 import { seconds } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import { aResultIsThere, paidTwice, waitsForEver } from '../../protocol/claims/claims.ts';
 import {
   flowMachineOf2018,

@@ -1,5 +1,5 @@
 /** Question: when does a query run if the queries that need it may hold every thread? */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { getField, type RunHistory } from '../../../../sim-core/lesson/run-history.ts';
 import { prose, type Answer, type Question } from '../../../shared/vocabulary.ts';
 import sampled from './outcomes.json' with { type: 'json' };

@@ -1,7 +1,7 @@
 /** Scenario in which Redis loses its data while A runs Q, and B also wants Q. */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, isolate, restart } from '../../../../sim-core/network/faults.ts';
 import { aResultIsThere, errorForAResult, paidTwice } from '../../protocol/claims/claims.ts';
 import { flowRedis, query, type Step } from '../../protocol/index.ts';

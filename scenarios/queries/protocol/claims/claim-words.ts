@@ -1,6 +1,6 @@
 /** Text of the claims about queries and their cache. `claims.ts` has the monitors. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../sim-core/checkers/claims/measure.ts';
 
 /** Result of an operation that computed the query itself. It is hashed, so it cannot change. */
 export const COMPUTED = 'worked out';

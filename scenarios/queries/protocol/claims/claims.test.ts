@@ -2,8 +2,8 @@
  * Tests of the claims on handwritten event sequences with no query, one query and several queries.
  */
 import { describe, expect, it } from 'vitest';
-import { crashes, executes, reports } from '../../../../sim-core/testing/request-events.ts';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { crashes, executes, reports } from '../../../../sim-core/testing/events/request-events.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { errorForAResult, paidTwice, waitsForEver } from './claims.ts';
 import { acceptedAndNeverRun, failedThoughThere, twoOwners } from './state-claims.ts';
 

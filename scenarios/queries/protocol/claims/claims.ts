@@ -1,5 +1,5 @@
 /** Claims about queries and their cache. The monitors read only facts and operations. */
-import { count, formatEach } from '../../../../sim-core/base/format.ts';
+import { count, formatEach } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
@@ -7,17 +7,17 @@ import {
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach, type EventCheck } from '../../../../sim-core/checkers/first-breach.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach, type EventCheck } from '../../../../sim-core/checkers/claims/first-breach.ts';
 import {
   serializeState,
   projectMap,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver, type Observer } from '../../../../sim-core/checkers/observer.ts';
-import type { Measure } from '../../../../sim-core/checkers/measure.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver, type Observer } from '../../../../sim-core/checkers/claims/observer.ts';
+import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { eventually } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../../sim-core/checkers/waiting/deadlock.ts';
 import { LEFT_OPEN, type TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { nameError } from '../../../../sim-core/trace/words/errors.ts';

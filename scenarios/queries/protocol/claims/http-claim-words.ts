@@ -1,5 +1,5 @@
 /** Text of the claims about FlowAPI and its clients. `http-claims.ts` has the monitors. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const FLOWKIT = 'Flowminder/FlowKit';
 

@@ -1,14 +1,14 @@
 /** Claims about the query states in Redis and the processes that write them. */
-import { formatEach } from '../../../../sim-core/base/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
+import { formatEach } from '../../../../sim-core/base/text/format.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
 import {
   serializeState,
   projectMap,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   ACCEPTED_AND_NEVER_RUN,

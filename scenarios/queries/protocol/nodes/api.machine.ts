@@ -3,8 +3,14 @@
  * `programs/api-request.ts` handles the request itself.
  */
 import type { Address } from '../../../../sim-core/base/names.ts';
-import { defineMachine, close, open, reply, update } from '../../../../sim-core/kernel/machine.ts';
-import type { Close, Open, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
+import {
+  defineMachine,
+  close,
+  open,
+  reply,
+  update,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Close, Open, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { Endpoint } from './http.machine.ts';
 
 type Api = {

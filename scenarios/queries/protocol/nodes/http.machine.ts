@@ -3,8 +3,14 @@
  * but a request fails if its connection breaks.
  */
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import { call, defineMachine, send, update, when } from '../../../../sim-core/kernel/machine.ts';
-import type { Outgoing, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import {
+  call,
+  defineMachine,
+  send,
+  update,
+  when,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Outgoing, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { NO_RESPONSE } from './http.ts';
 
 /** The three FlowAPI endpoints that the lessons use. */

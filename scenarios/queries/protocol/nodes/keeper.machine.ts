@@ -4,8 +4,8 @@
  *
  *   idle --keep--> keeping --renews: extends the leases--> keeping --the last is dropped--> idle
  */
-import { call, defineMachine, update, when } from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import { call, defineMachine, update, when } from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { redis } from '../../../shared/redis/index.ts';
 
 export type Keeper = {

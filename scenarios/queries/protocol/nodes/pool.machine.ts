@@ -14,9 +14,9 @@ import {
   open,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Close, Open, PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Close, Open, PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 
 export type Pool = {
   readonly self: string;

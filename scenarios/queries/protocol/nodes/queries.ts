@@ -1,5 +1,5 @@
 /** The queries of a run, with their durations and dependencies. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 
 export type Query = {
   /** Database time for this query, without its dependencies. */

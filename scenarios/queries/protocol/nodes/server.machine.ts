@@ -13,8 +13,8 @@ import {
   open,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Close, Open, PartCall } from '../../../../sim-core/kernel/effects.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Close, Open, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { recvFrom, sendTo, type Received, type SentInput } from '../../../shared/zeromq/index.ts';
 
 type Server = {

@@ -11,10 +11,10 @@ import {
   send,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Outgoing, PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Outgoing, PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { listInSendOrder } from '../../../shared/send-order.ts';
 import {
   CONNECTION_LOST,

@@ -11,8 +11,8 @@ import {
   definePart,
   type NodeSpec,
   type Part,
-} from '../../../../sim-core/kernel/part.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+} from '../../../../sim-core/kernel/parts/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { connectionsMachine } from './client.machine.ts';
 import type { Statement } from './messages.ts';
 import { postgresMachine } from './postgres.machine.ts';

@@ -3,8 +3,8 @@
  * section 13.3 (Explicit Locking) of PostgreSQL's manual, as far as the lessons need it.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { PartCall, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { PartCall, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import {
   CONNECTION_LOST,
   type StatementRequest,

@@ -13,8 +13,8 @@ import {
   reply,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { AnyStateMachine } from 'xstate';
 import * as rules from './locking.ts';
 import {

@@ -1,7 +1,7 @@
 /** Tests of transactions and locks with two or three clients, following PostgreSQL's manual. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import { playNodes, puppet } from '../../../shared/zeromq/testing/puppet.ts';
 import { connect, connections, disconnect, execute, postgres } from './index.ts';

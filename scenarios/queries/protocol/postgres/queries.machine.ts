@@ -7,8 +7,14 @@ import {
   end,
   open,
   update,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Begin, Close, End, Open, PartCall } from '../../../../sim-core/kernel/effects.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type {
+  Begin,
+  Close,
+  End,
+  Open,
+  PartCall,
+} from '../../../../sim-core/kernel/parts/effects.ts';
 import type { DurationRange } from './messages.ts';
 
 type QueryRun = {

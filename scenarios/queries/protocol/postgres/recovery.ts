@@ -1,5 +1,5 @@
 /** Crash recovery. Committed tables and rows survive a restart, and every session ends. */
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { EMPTY, type Postgres } from './locking.ts';
 
 export function recover({ restored }: PartInput): Postgres {

@@ -5,8 +5,8 @@
  * `run_query` starts a query that is new or cancelled. For any other query, including a failed one,
  * it only returns the id.
  */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart } from '../../../shared/program/index.ts';
 import { redis } from '../../../shared/redis/index.ts';
 import { startsWork } from '../nodes/http.ts';

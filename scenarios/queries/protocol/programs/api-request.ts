@@ -6,10 +6,10 @@
  *   asking --sent--> waiting --reply--> asking (the action itself) --> waiting --> answered
  *                       | timeout, if set: retry over a new socket
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Address } from '../../../../sim-core/base/names.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { programPart, type ProgramState } from '../../../shared/program/index.ts';
 import {
   callSocket,

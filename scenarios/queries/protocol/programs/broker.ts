@@ -7,9 +7,9 @@
  *                              ^                   | timeout: use a new socket
  *                              +--------------------+
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { programPart } from '../../../shared/program/index.ts';
 import {
   callSocket,

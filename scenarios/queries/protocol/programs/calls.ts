@@ -1,5 +1,5 @@
 /** Calls from FlowMachine's threads to the query state machine, the pool and the database. */
-import type { PartCall, Payload } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Path, ProgramState } from '../../../shared/program/index.ts';
 import { redis } from '../../../shared/redis/index.ts';

@@ -6,9 +6,9 @@
  *   a row         in the transaction that creates the table. A second insert blocks
  *   a key         in Redis. It is visible at once, and is removed when the table exists
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { End } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { End } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { acquire, release } from '../../../locks/protocol/index.ts';
 import { connect, CONNECTION_LOST, disconnect, execute } from '../postgres/index.ts';
 import {

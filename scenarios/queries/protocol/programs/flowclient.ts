@@ -5,9 +5,9 @@
  *
  *   submitting --202--> polling --202--> (1 s) --> polling --303--> getting --200--> done
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { End } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { End } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits, type Path } from '../../../shared/program/index.ts';
 import { http } from '../nodes/http.machine.ts';
 import { NO_RESPONSE, NOT_FOUND } from '../nodes/http.ts';

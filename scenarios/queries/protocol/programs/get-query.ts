@@ -7,7 +7,7 @@
  *
  *     executing? no (it is queued)    queued? no (it is executing)    so it is not in progress
  */
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { asks, waits, type Path, type ProgramState } from '../../../shared/program/index.ts';
 import { isInProgress, type QueryState } from '../nodes/query-state.ts';
 import { catching, readState, parseState, submit, type Result } from './calls.ts';

@@ -6,8 +6,8 @@
  *      |                        (may wait)                                          |
  *      +--rejected--> awaiting the owner --> over <-- finishing <-- committing <----+
  */
-import type { Part } from '../../../../sim-core/kernel/part.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { connect, disconnect, execute } from '../postgres/index.ts';
 import {
   asks,
@@ -16,7 +16,7 @@ import {
   type Path,
   type ProgramState,
 } from '../../../shared/program/index.ts';
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { getDuration, addDurations, type Queries, type Query } from '../nodes/queries.ts';
 import { isInProgress } from '../nodes/query-state.ts';
 import {

@@ -8,8 +8,8 @@
  *     HSET execute queued executing
  *     …                                 a concurrent reader finds a state and assumes the rest
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, type Path } from '../../../shared/program/index.ts';
 import { redis, type Command } from '../../../shared/redis/index.ts';
 import { EVENTS, TRANSITIONS, type QueryEvent } from '../nodes/query-state.ts';

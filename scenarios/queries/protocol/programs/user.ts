@@ -11,9 +11,9 @@
  *   tidy     resets all unfinished queries as orphaned, as a process might at startup
  *   resync   empties Redis and registers the existing tables
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { End } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { End } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { connect, disconnect, execute } from '../postgres/index.ts';
 import { asks, programPart, type Path, type ProgramState } from '../../../shared/program/index.ts';
 import { COMPUTED } from '../claims/claim-words.ts';

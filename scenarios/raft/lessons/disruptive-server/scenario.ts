@@ -5,7 +5,7 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, isolate } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { aCommandCommits } from '../../protocol/claims/commit-claims.ts';

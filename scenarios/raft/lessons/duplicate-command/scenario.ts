@@ -1,5 +1,5 @@
 /** Duplicate command scenario. A client acquires and releases a lock over a lossy network. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { appliedTwice, refusedByOwnLock } from '../../protocol/claims/client-claims.ts';

@@ -1,5 +1,5 @@
 /** The size and the election timeouts of each variant's cluster. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Parameters } from '../../../../sim-core/lesson/scenario.ts';
 import { lookUp } from '../../../shared/vocabulary.ts';
 

@@ -1,5 +1,5 @@
 /** Question: A retries its command after a long silence. How often is it executed? */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import {
   pickEarlier,
   getField,

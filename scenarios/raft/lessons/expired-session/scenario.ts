@@ -4,8 +4,8 @@
  * restarts. The variants differ in how the servers expire A's session.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, isolate, restart } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { appliedTwice } from '../../protocol/claims/client-claims.ts';

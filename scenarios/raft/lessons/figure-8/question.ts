@@ -1,5 +1,5 @@
 /** Question: an entry is on three of five servers. Is it safe? */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { RunHistory } from '../../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';

@@ -3,8 +3,8 @@
  * others and then crashes. This produces the sequence of leaders in Figure 8 without scripting it.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import {
   crash,
   heal,

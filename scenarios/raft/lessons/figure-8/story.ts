@@ -3,7 +3,7 @@
  * alternative to (d). Here it is another moment of the same run. An edited run may keep any step
  * without the others.
  */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import type { FieldComparison, LogStep } from '../../../../sim-core/lesson/lesson.ts';
 import { prose, type Beat } from '../../../shared/vocabulary.ts';
 import { matchFirst } from '../patterns.ts';

@@ -1,5 +1,5 @@
 /** Forgotten vote: a vote that was not persisted. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import {
   A_COMMAND_COMMITS,
   ONE_LEADER,

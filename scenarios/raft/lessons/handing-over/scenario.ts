@@ -3,8 +3,8 @@
  * another. The variants differ in whether an operator first transfers leadership to S2.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { aCommandCommits, stillAnswers } from '../../protocol/claims/commit-claims.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import {
   findMismatches,
   checkInterleavings,
-} from '../../../../sim-core/explore/check-interleavings.ts';
+} from '../../../../sim-core/explore/exhaustive/check-interleavings.ts';
 import { scenario as jobs } from './scenario.ts';
 
 it.each(jobs.lesson.variants)('behaves as expected in every interleaving: $id', ({ id }) => {

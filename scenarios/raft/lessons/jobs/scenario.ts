@@ -2,9 +2,9 @@
  * Jobs scenario. W1 is paused in the middle of a job. The Master gives up on W1, and W2 gets the
  * job. The variants differ in what the log records.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { pause, resume } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import {

@@ -3,9 +3,9 @@
  * then leaves S1, S2 and client A on one side, and the majority and client B on the other. The
  * variants differ in whether S1 steps down and whether it uses PreVote.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, partition } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import {

@@ -5,10 +5,10 @@
  *     S1 | S2 S3 S4      S1 leads, and removes S2. S2 is elected, by S3 and S4.
  *     S1 S4 | S2 S3      S2 removes S1. S4 has not heard from S2 yet, and votes for S1.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { at, when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { at, when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, partition } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { aCommandCommits, committedEntryOverwritten } from '../../protocol/claims/commit-claims.ts';

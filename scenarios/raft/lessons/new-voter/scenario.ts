@@ -4,8 +4,8 @@
  * server may vote.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { aCommandCommits, stillAnswers } from '../../protocol/claims/commit-claims.ts';

@@ -1,5 +1,5 @@
 /** Question: links between servers have broken while one of them is leader. What happens next? */
-import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { formatTimes } from '../../../../sim-core/base/text/format.ts';
 import {
   timeFrom,
   findViolation,

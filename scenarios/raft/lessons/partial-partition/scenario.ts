@@ -4,7 +4,7 @@
  * whether a leader without a majority steps down.
  */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { partition } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { aCommandCommits } from '../../protocol/claims/commit-claims.ts';

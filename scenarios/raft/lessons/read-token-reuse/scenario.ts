@@ -5,8 +5,8 @@
  * because its replies are slow.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, partition } from '../../../../sim-core/network/faults.ts';
 import type { Network } from '../../../../sim-core/network/rules.ts';
 import { safety } from '../../protocol/claims/claims.ts';

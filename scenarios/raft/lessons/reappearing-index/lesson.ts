@@ -1,7 +1,7 @@
 /**
  * Re-appearing index: a log index is reused, and a client gets the ack for another client's write.
  */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   A_COMMAND_COMMITS,
   ANSWERED_FOR_ANOTHER_COMMAND,

@@ -1,5 +1,5 @@
 /** Question: two leaders have put different writes at the same index. Which client gets the ack? */
-import { matchesFields, type Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import { matchesFields, type Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import type { RunHistory } from '../../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';

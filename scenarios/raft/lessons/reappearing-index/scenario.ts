@@ -4,7 +4,7 @@
  * no-op, so both leaders put their next entry at the same index.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, partition } from '../../../../sim-core/network/faults.ts';
 import { answeredForAnotherCommand } from '../../protocol/claims/reply-claims.ts';
 import { safety } from '../../protocol/claims/claims.ts';

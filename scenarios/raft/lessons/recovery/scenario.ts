@@ -2,10 +2,10 @@
  * Crash recovery scenario. S2 crashes and restarts with its own disk or another, and then leader S1
  * crashes. The link from S1 to S3 is lossy, so an acknowledged write may be on S1 and S2 alone.
  */
-import { ratio, type Range } from '../../../../sim-core/base/integers.ts';
+import { ratio, type Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { at, when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { at, when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import {

@@ -4,8 +4,8 @@
  * acknowledged.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, THAT_NODE, type Fault } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import {

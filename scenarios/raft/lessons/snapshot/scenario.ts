@@ -6,10 +6,10 @@
  *     S2  ━━━━━━━━━━━━━━━┈┈┈┈┈┈┈┈┈┈━━━━━━━
  *     S3  ━━━━┈┈┈┈┈┈┈┈┈┈┈━━━━━━━━━━━━━━━━━
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, isolate } from '../../../../sim-core/network/faults.ts';
 import type { Rule } from '../../../../sim-core/network/rules.ts';
 import { safety } from '../../protocol/claims/claims.ts';

@@ -5,8 +5,8 @@
  * transfer or a server restart.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import {
   clockDrift,
   crash,

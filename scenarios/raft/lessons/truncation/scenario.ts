@@ -3,9 +3,9 @@
  * sometimes reorders messages. S1 has the shortest timeouts and is the first leader. It crashes
  * during the workload.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, THAT_NODE } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { aCommandCommits, committedEntryLost } from '../../protocol/claims/commit-claims.ts';

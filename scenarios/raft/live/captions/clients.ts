@@ -1,5 +1,5 @@
 /** Captions of Raft's clients: what a call needs, why it waits, and its result. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { partition } from '../../../../sim-core/network/faults.ts';

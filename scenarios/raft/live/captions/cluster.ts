@@ -1,6 +1,6 @@
 /** The present state of a Raft cluster: who leads, and who can form a majority. */
-import { formatList } from '../../../../sim-core/base/format.ts';
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Server } from '../../protocol/nodes/server.ts';
 import type { Scene } from '../../../../sim-core/run/live/captions/narrator.ts';

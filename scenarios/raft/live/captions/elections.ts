@@ -1,6 +1,6 @@
 /** Captions of Raft's elections: candidates, split votes, winners and leaders that step down. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Server } from '../../protocol/nodes/server.ts';
 import type { Draft, Scene, Wording } from '../../../../sim-core/run/live/captions/narrator.ts';

@@ -1,7 +1,7 @@
 /** Captions of a Raft cluster that starts from given logs, where the votes are the point. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { capitalise, count, formatList } from '../../../../sim-core/base/format.ts';
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { capitalise, count, formatList } from '../../../../sim-core/base/text/format.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import { compareNames, type NodeId } from '../../../../sim-core/base/names.ts';
 import { lastIndex, termAt } from '../../protocol/nodes/log.ts';
 import {

@@ -1,7 +1,7 @@
 /** Captions of Raft's logs: commits, repairs, catching up, and entries that a bug loses. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { count } from '../../../../sim-core/base/format.ts';
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { configurationAt, lastIndex } from '../../protocol/nodes/log.ts';
 import { snapshotIndex, termAt } from '../../protocol/nodes/log.ts';

@@ -1,8 +1,8 @@
 /** The narrator of the live Raft cluster. */
-import { capitalise } from '../../../../sim-core/base/format.ts';
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { capitalise } from '../../../../sim-core/base/text/format.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type { Call, Draft, Narrator } from '../../../../sim-core/run/live/captions/narrator.ts';
 import type { Scene, Wording } from '../../../../sim-core/run/live/captions/narrator.ts';

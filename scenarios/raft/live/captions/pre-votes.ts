@@ -1,5 +1,5 @@
 /** Captions of the outcome of a pre-vote that starts no election (thesis, section 9.6). */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Server } from '../../protocol/nodes/server.ts';
 import type { Draft, Scene } from '../../../../sim-core/run/live/captions/narrator.ts';

@@ -1,5 +1,5 @@
 /** Captions of Raft's snapshots: compaction, and followers that need compacted entries. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { lastIndex, snapshotIndex } from '../../protocol/nodes/log.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';

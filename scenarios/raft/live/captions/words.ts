@@ -1,5 +1,5 @@
 /** Names of Raft's commands and log entries, and small numbers as words. */
-import { getFields, type Fields } from '../../../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { LogEntry } from '../../protocol/nodes/messages.ts';
 import type { Call } from '../../../../sim-core/run/live/captions/narrator.ts';

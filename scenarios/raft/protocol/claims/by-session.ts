@@ -1,7 +1,7 @@
 /** Request ids by session. A client that loses its disk reuses its ids, but in a new session. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { Monitor } from '../../../../sim-core/checkers/claim.ts';
+import type { Monitor } from '../../../../sim-core/checkers/claims/claim.ts';
 import { getField, isFact } from './facts.ts';
 
 /** Renames a request that is executed in another session than the first request with its id. */

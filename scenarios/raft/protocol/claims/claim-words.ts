@@ -3,8 +3,8 @@
  * files: `claims.ts` has the five safety properties of Figure 3, and the others are grouped by
  * subject.
  */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../sim-core/checkers/claims/measure.ts';
 
 const PAPER = 'In Search of an Understandable Consensus Algorithm (Extended Version)';
 const THESIS = 'Ongaro, Consensus: Bridging Theory and Practice';

@@ -1,6 +1,6 @@
 /** The outcome and exact witness of every claim, holding and violated, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   electionSafety,
   leaderAppendOnly,
@@ -29,7 +29,10 @@ import {
   splitVote,
   twoLeadersInATerm,
 } from './election-claims.ts';
-import { judgeEvents, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import {
   appends,
   applies,

@@ -12,13 +12,13 @@ import {
   type ClaimInfo,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   projectMap,
   countValues,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   ELECTION_SAFETY,
@@ -29,7 +29,7 @@ import {
 } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits, type CommittedEntry } from './commits.ts';
 import { listEntries, hasEntry, serializeLog, LOG_FACTS, Logs, type Branch } from './logs.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { describeEntry, isFact, getNumber } from './facts.ts';
 
 /** The safety properties that every correct Raft server must satisfy. */

@@ -9,19 +9,19 @@ import {
   type Judgement,
   type Monitor,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import { executedAtMostOnce } from '../../../../sim-core/checkers/exactly-once.ts';
 import {
   createHistoryRecorder,
   type HistoryOperation,
-} from '../../../../sim-core/checkers/history.ts';
-import { NEEDS_TIME } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/histories/history.ts';
+import { NEEDS_TIME } from '../../../../sim-core/checkers/claims/memory.ts';
 import {
   serializeState,
   projectMap,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { bySession } from './by-session.ts';
@@ -34,7 +34,7 @@ import {
   REFUSED_BY_OWN_LOCK,
 } from './claim-words.ts';
 import { LOG_FACTS, Logs } from './logs.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { describeEntry, getField, getNumber, isCommand, isFact } from './facts.ts';
 
 const PARTITION_EVENTS = ['partition', 'heal'] as const;

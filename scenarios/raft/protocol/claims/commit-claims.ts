@@ -8,14 +8,14 @@ import {
   type Judgement,
   type Monitor,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   projectMap,
   serializeState,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver } from '../../../../sim-core/checkers/observer.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver } from '../../../../sim-core/checkers/claims/observer.ts';
 import {
   eventually,
   judgeMissingEvent,
@@ -29,7 +29,7 @@ import {
 } from './claim-words.ts';
 import { COMMIT_EVENTS, Commits, type CommittedEntry } from './commits.ts';
 import { hasEntry, listEntries, LOG_FACTS, Logs, serializeLog, type Branch } from './logs.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { describeEntry, getField, isCommand, isFact, getNumber } from './facts.ts';
 
 export function aCommandCommits(): Claim {

@@ -1,12 +1,12 @@
 /** Claims about leaders that some servers cannot hear, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   judgeEvents,
   measureEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import {
   commitsWithBrokenConnections,
   healthyLeaderDeposed,

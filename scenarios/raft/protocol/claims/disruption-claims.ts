@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, ms, type Micros } from '../../../../sim-core/base/time.ts';
 import {
   holds,
@@ -13,10 +13,10 @@ import {
   type Judgement,
   type Monitor,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
-import { stateUntilDecided, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
-import type { Measure } from '../../../../sim-core/checkers/measure.ts';
-import { NEEDS_TIME } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { stateUntilDecided, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { NEEDS_TIME } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {

@@ -7,14 +7,14 @@ import {
   type Claim,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   serializeState,
   projectMap,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver } from '../../../../sim-core/checkers/observer.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver } from '../../../../sim-core/checkers/claims/observer.ts';
 import {
   eventually,
   judgeMissingEvent,
@@ -28,7 +28,7 @@ import {
   TWO_LEADERS_IN_A_TERM,
 } from './claim-words.ts';
 import { electionSafety } from './claims.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { isFact, getNumber } from './facts.ts';
 
 /** Election Safety, under the name used by the lesson that violates it. */

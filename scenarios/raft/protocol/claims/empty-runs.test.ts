@@ -16,7 +16,7 @@ import {
   stillAnswers,
 } from './commit-claims.ts';
 import { electionsAreHeld, noLeader, oneLeader, splitVote } from './election-claims.ts';
-import { judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { leads } from '../testing/trace-events.ts';
 
 describe('it is unknown', () => {

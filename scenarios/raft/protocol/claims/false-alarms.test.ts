@@ -1,6 +1,6 @@
 /** Harmless traces that resemble a violation, as a user's faults can produce them. */
 import { expect, it } from 'vitest';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import {
   appends,
   applies,

@@ -2,7 +2,7 @@
  * Claims and measures about a change of leader: the time without a leader, and how long clients
  * wait.
  */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
@@ -10,10 +10,10 @@ import {
   type Claim,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
-import { longestWait, type Measure } from '../../../../sim-core/checkers/measure.ts';
-import { NEEDS_TIME } from '../../../../sim-core/checkers/memory.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { longestWait, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { NEEDS_TIME } from '../../../../sim-core/checkers/claims/memory.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { LONGEST_WAIT, NO_LEADER_FOR_LONG } from './claim-words.ts';
 

@@ -1,12 +1,12 @@
 /** Claims about jobs and about changes of leader, holding and violated, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   event,
   judgeEvents,
   measureEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { longestClientWait, noLeaderForLong } from './handover-claims.ts';
 import { executedTwice, noJobIsLost, resultRecordedTwice, stepsRedone } from './job-claims.ts';
 import { jobs, type JobCommand } from '../jobs/index.ts';

@@ -2,14 +2,14 @@
  * Claims about jobs whose progress and results are in the log. Raft knows nothing about jobs, so
  * the monitors replay the log, executing each command once, to find what is recorded.
  */
-import { formatEach } from '../../../../sim-core/base/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
-import { serializeState, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
-import type { Observer } from '../../../../sim-core/checkers/observer.ts';
-import type { Measure } from '../../../../sim-core/checkers/measure.ts';
+import { formatEach } from '../../../../sim-core/base/text/format.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { serializeState, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import type { Observer } from '../../../../sim-core/checkers/claims/observer.ts';
+import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   NO_JOB_IS_LOST,

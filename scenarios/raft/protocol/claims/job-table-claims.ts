@@ -2,11 +2,15 @@
  * Claim about the replicated job table. It compares the states before and after each entry, which
  * servers report if they take snapshots.
  */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { violated, type Claim, type ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import {
+  violated,
+  type Claim,
+  type ClaimInfo,
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 
 const JOBS_ARE_FENCED: ClaimInfo = {
   name: 'jobs-are-fenced',

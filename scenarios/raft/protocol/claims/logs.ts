@@ -9,7 +9,7 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { serializeState, projectMap } from '../../../../sim-core/checkers/monitor-state.ts';
+import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { isFact, getNumber } from './facts.ts';
 

@@ -1,6 +1,10 @@
 /** Claims about membership changes, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import { event, judgeEvents, measureEvents } from '../../../../sim-core/testing/event-builder.ts';
+import {
+  event,
+  judgeEvents,
+  measureEvents,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { committedOnBothSides, nothingCommitsMeanwhile } from './membership-claims.ts';
 import { appliedAgain, logRecoveryTime } from './recovery-measures.ts';
 import {

@@ -2,10 +2,10 @@
  * Claims about membership changes: there is at most one majority at a time, and always at least
  * one.
  */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
@@ -14,8 +14,8 @@ import {
   type Judgement,
   type Monitor,
   type RunEnd,
-} from '../../../../sim-core/checkers/claim.ts';
-import { stateUntilDecided, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { stateUntilDecided, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { COMMITTED_ON_BOTH_SIDES, NOTHING_COMMITS_MEANWHILE } from './claim-words.ts';

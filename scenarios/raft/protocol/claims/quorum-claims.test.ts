@@ -1,7 +1,7 @@
 /** Each claim accepts a correct sequence of facts, and rejects one that differs in one fact. */
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../../../../sim-core/base/json.ts';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   committedOnAQuorum,

@@ -3,10 +3,14 @@
  * them several elections before it loses an entry. They count majorities without the servers' code.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { violated, type Claim, type ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach, type EventCheck } from '../../../../sim-core/checkers/first-breach.ts';
-import { projectMap, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact, toWitness } from '../../../../sim-core/checkers/stated.ts';
+import {
+  violated,
+  type Claim,
+  type ClaimInfo,
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach, type EventCheck } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { projectMap, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact, toWitness } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import type { Configuration } from '../nodes/configuration.ts';
 import { describeEntry, getNumber, isFact } from './facts.ts';

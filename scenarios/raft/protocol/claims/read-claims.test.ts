@@ -1,6 +1,6 @@
 /** Stale and valid reads, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import { judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { readOlderThanAcknowledged } from './read-claims.ts';
 import { calls, ends } from '../testing/trace-events.ts';
 

@@ -1,13 +1,13 @@
 /** Claim about stale reads: a read must reflect every write acknowledged before it began. */
-import { count } from '../../../../sim-core/base/format.ts';
-import { historyClaim } from '../../../../sim-core/checkers/history-claim.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import type { HistoryOperation } from '../../../../sim-core/checkers/history.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import type { HistoryOperation } from '../../../../sim-core/checkers/histories/history.ts';
 import { formatValue } from '../../../../sim-core/checkers/models/format-value.ts';
 import { READ_OLDER_THAN_ACKNOWLEDGED } from './claim-words.ts';
 

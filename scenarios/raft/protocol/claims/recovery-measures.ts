@@ -1,6 +1,6 @@
 /** Recovery measures: the cost of restarting or replacing a crashed server. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Measure } from '../../../../sim-core/checkers/measure.ts';
+import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { APPLIED_AGAIN, LOG_RECOVERY_TIME } from './claim-words.ts';
 import { Logs } from './logs.ts';

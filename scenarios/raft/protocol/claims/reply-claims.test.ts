@@ -4,7 +4,7 @@ import {
   event,
   judgeEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { answeredForAnotherCommand } from './reply-claims.ts';
 import { calls, ends, executes } from '../testing/trace-events.ts';
 

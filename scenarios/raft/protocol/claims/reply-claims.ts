@@ -1,14 +1,14 @@
 /** Claim about replies: an acknowledgement refers to the client's own command. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
-import { stateUntilDecided, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { stateUntilDecided, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { ANSWERED_FOR_ANOTHER_COMMAND } from './claim-words.ts';
 import { requestId, type Command } from '../nodes/messages.ts';

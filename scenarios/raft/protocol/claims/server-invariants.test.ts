@@ -1,7 +1,7 @@
 /** Each invariant reports a hand-written corrupt state, and no other invariant does. */
 import { expect, it } from 'vitest';
-import { createMonitors } from '../../../../sim-core/checkers/claim.ts';
-import { event } from '../../../../sim-core/testing/event-builder.ts';
+import { createMonitors } from '../../../../sim-core/checkers/claims/claim.ts';
+import { event } from '../../../../sim-core/testing/events/event-builder.ts';
 import { createConfiguration } from '../nodes/configuration.ts';
 import type { Server } from '../nodes/server.ts';
 import { server } from '../testing/servers.ts';

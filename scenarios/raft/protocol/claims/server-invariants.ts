@@ -1,7 +1,7 @@
 /** Invariants of the servers' states, after every step and restart. They call no rule of Raft. */
 import { canonical, type Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Claim, ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim, ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { Configuration } from '../nodes/configuration.ts';
 import type { Server } from '../nodes/server.ts';
 import { getField, getNumber } from './facts.ts';

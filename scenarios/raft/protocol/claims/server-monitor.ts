@@ -2,10 +2,15 @@
  * Claims that read the servers' states, for the sampled wide models. A corrupt state may take many
  * unlikely faults to reach a client, and these claims report it in the step that causes it.
  */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { compareNames, type NodeId } from '../../../../sim-core/base/names.ts';
-import { holds, violated } from '../../../../sim-core/checkers/claim.ts';
-import type { Claim, ClaimInfo, Judgement, Monitor } from '../../../../sim-core/checkers/claim.ts';
+import { holds, violated } from '../../../../sim-core/checkers/claims/claim.ts';
+import type {
+  Claim,
+  ClaimInfo,
+  Judgement,
+  Monitor,
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import type { NodeView } from '../../../../sim-core/trace/event.ts';
 import type { Server } from '../nodes/server.ts';
 

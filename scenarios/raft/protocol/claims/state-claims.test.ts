@@ -1,6 +1,6 @@
 /** The claim about replicated state, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
-import { judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { sameLogOtherState } from './state-claims.ts';
 import { appends, becomes, installs, truncates } from '../testing/trace-events.ts';
 

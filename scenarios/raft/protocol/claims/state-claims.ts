@@ -1,15 +1,18 @@
 /** Claim about replicated state: servers with the same log are in the same state. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
-import { countValues, stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  countValues,
+  stateUntilDecided,
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { SAME_LOG_OTHER_STATE } from './claim-words.ts';
 import { serializeLog, LOG_FACTS, Logs, type Branch } from './logs.ts';

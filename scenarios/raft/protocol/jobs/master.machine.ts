@@ -20,9 +20,9 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { KeyedTimer, Outgoing, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { KeyedTimer, Outgoing, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { JobCommand, SuspectResponse } from './index.ts';
 
 export interface MasterProgram {

@@ -18,10 +18,10 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Outgoing, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Outgoing, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { AcceptResponse, ClaimResponse, JobCommand } from './index.ts';
 
 export interface WorkerProgram {

@@ -1,8 +1,8 @@
 /** Nodes for the job queue: workers, and the Master that monitors them. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import { defineNode, definePart, type NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import { defineNode, definePart, type NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import { raftLibrary, type LibraryOptions } from '../index.ts';
 import { masterMachine, type MasterProgram } from './master.machine.ts';
 import { workerMachine, type WorkerProgram } from './worker.machine.ts';

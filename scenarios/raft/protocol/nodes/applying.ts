@@ -5,8 +5,8 @@
 import { flatMap } from '../../../../sim-core/base/lists.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { isJoint } from './configuration.ts';
 import { entriesFrom } from './log.ts';
 import { requestId, type ClientRequest, type LogEntry, type Sessions } from './messages.ts';

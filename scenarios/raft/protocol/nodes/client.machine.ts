@@ -34,10 +34,10 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Begin, End, Outgoing, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Begin, End, Outgoing, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { requestId, type ClientReply, type Command, type Delivered } from './messages.ts';
 
 export interface ClientProgram {

@@ -10,7 +10,7 @@
  * Learners receive entries but count towards no majority. The changes follow etcd's `confchange`
  * package.
  */
-import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
 import { sortDescending } from '../../../../sim-core/base/lists.ts';
 import { ok, type Result } from '../../../../sim-core/base/result.ts';
 import { compareNames, type NodeId } from '../../../../sim-core/base/names.ts';

@@ -4,8 +4,8 @@
  * while there is a recent leader (section 4.2.3).
  */
 import { address } from '../../../../sim-core/base/names.ts';
-import type { Broadcast } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Broadcast } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { isQuorum, isVoter, getVoters } from './configuration.ts';
 import { configurationAt, configurationIndex, lastIndex, termAt } from './log.ts';
 import { isRemoved } from './membership.ts';

@@ -12,7 +12,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import { recordWaitingClient, recalledFact, cachedReply } from './applying.ts';
 import * as membership from './membership.ts';
 import type { Delivered, ClientQuery } from './messages.ts';

@@ -22,15 +22,15 @@ import {
   send,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import type {
   Begin,
   End,
   Outgoing,
   PartCall,
   Payload,
-} from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { isOperatorRequest, rejected, REJECTIONS, toRequest } from './client.machine.ts';
 import { requestId, type ClientReply, type Command, type Delivered } from './messages.ts';
 

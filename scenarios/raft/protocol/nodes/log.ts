@@ -7,7 +7,7 @@
  * After a crash between the two writes of a snapshot, the log may still have entries that the
  * snapshot covers. `firstIndex` is persisted with the log and reveals this.
  */
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { Configuration } from './configuration.ts';
 import type { LogEntry } from './messages.ts';
 import type { Server } from './server.ts';

@@ -8,7 +8,7 @@
  * leader cannot see. The fix (Ongaro, raft-dev, 2015) waits until an entry of the leader's own term
  * is committed.
  */
-import type { Outgoing } from '../../../../sim-core/kernel/effects.ts';
+import type { Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Result } from '../../../../sim-core/base/result.ts';
 import {

@@ -4,7 +4,7 @@
  * sends such a server its log once. The server then knows that it is no voter, and stays quiet.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing } from '../../../../sim-core/kernel/effects.ts';
+import type { Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
 import { getMembers } from './configuration.ts';
 import { configurationAt, configurationIndex } from './log.ts';
 import type { PreVote, RequestVote } from './messages.ts';

@@ -14,8 +14,8 @@
  */
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { KeyedTimer, Outgoing } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { KeyedTimer, Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { quorumIndex } from './configuration.ts';
 import { hasCommittedInTerm } from './log.ts';
 import type {

@@ -3,8 +3,8 @@
  * 5.4), and its interaction with clients (section 8).
  */
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { isQuorum, getMembers, quorumIndex, getVoters } from './configuration.ts';
 import { appendedAfter, entriesFrom, lastIndex, termAt } from './log.ts';
 import {

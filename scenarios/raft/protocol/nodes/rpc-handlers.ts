@@ -10,7 +10,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import * as elections from './elections.ts';
 import { refreshConfiguration } from './log.ts';
 import { noteCandidate } from './outsiders.ts';

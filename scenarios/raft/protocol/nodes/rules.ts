@@ -7,8 +7,8 @@
  * A message with a newer term is handled "as of" that term, so that adopting the term, forgetting
  * the vote, becoming a follower and handling the message are one update.
  */
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { appendedAfter, lastIndex, NO_ENTRIES, snapshotIndex, termAt } from './log.ts';
 import type { AppendEntries, AppendEntriesReply, Conflict, LogEntry } from './messages.ts';
 import type { Server } from './server.ts';

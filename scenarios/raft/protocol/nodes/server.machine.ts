@@ -20,7 +20,7 @@
  * candidate becomes a follower only because of a newer term. It resets only on a message from the
  * current leader, a granted vote or a new election (section 5.2).
  */
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   broadcast,
   fact,
@@ -30,7 +30,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import * as elections from './elections.ts';
 import { leader } from './leader.ts';
 import { configurationAt, lastIndex } from './log.ts';

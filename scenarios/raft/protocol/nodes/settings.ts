@@ -1,6 +1,6 @@
 /** Settings, input types and timers shared by the states of a Raft server. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { defineMachine, setTimer } from '../../../../sim-core/kernel/machine.ts';
+import { defineMachine, setTimer } from '../../../../sim-core/kernel/parts/machine.ts';
 import type { Applier } from './applying.ts';
 import type { Configuration } from './configuration.ts';
 import type { ChangeRule } from './membership.ts';

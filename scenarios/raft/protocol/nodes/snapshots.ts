@@ -3,8 +3,8 @@
  * snapshot. A leader sends it to a follower that needs discarded entries.
  */
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { configurationAt, entriesFrom, NO_ENTRIES, snapshotIndex, termAt } from './log.ts';
 import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts';
 import { follow } from './rules.ts';

@@ -4,7 +4,7 @@
  * jumped forward.
  */
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
+import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
 import { isVoter } from './configuration.ts';
 import { lastIndex } from './log.ts';
 import type { Command, Status, TransferLeadership } from './messages.ts';

@@ -10,8 +10,8 @@
  * visited with a superset of its messages.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import type { MachineState } from '../../../../sim-core/kernel/stepper.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import type { MachineState } from '../../../../sim-core/kernel/parts/stepper.ts';
 import { Moves, type Move, type Numbered, type ServerState } from './moves.ts';
 import { compare, type Observations } from './observer.ts';
 

@@ -6,13 +6,13 @@ import { assert } from '../../../../sim-core/base/assert.ts';
 import { canonical, type LooseJson } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { NodeSpec, Part } from '../../../../sim-core/kernel/part.ts';
+import type { Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { NodeSpec, Part } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   standardStepper,
   type MachineState,
   type Input,
-} from '../../../../sim-core/kernel/stepper.ts';
+} from '../../../../sim-core/kernel/parts/stepper.ts';
 import { getMessages, type Envelope } from './outgoing.ts';
 import { NO_OBSERVATIONS, observe, type Observations, type Step } from './observer.ts';
 

@@ -5,9 +5,9 @@
  */
 import { canonical, type Json, type LooseJson } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Effect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { MachineState, Input } from '../../../../sim-core/kernel/stepper.ts';
+import type { Effect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { MachineState, Input } from '../../../../sim-core/kernel/parts/stepper.ts';
 import { entriesFrom } from '../nodes/log.ts';
 import type { LogEntry } from '../nodes/messages.ts';
 import type { Server } from '../nodes/server.ts';

@@ -2,9 +2,9 @@
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Effect, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
-import { standardStepper, type Input } from '../../../../sim-core/kernel/stepper.ts';
+import type { Effect, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
+import { standardStepper, type Input } from '../../../../sim-core/kernel/parts/stepper.ts';
 import { raftServer, register, type RaftOptions } from '../index.ts';
 import type { Server } from '../nodes/server.ts';
 

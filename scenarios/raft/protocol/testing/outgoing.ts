@@ -3,8 +3,8 @@
  * themselves.
  */
 import { parseAddress, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Effect, Outgoing } from '../../../../sim-core/kernel/effects.ts';
-import type { Input } from '../../../../sim-core/kernel/stepper.ts';
+import type { Effect, Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Input } from '../../../../sim-core/kernel/parts/stepper.ts';
 
 export interface Envelope {
   readonly to: NodeId;

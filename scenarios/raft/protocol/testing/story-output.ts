@@ -3,7 +3,7 @@
  * figures. An entry is its term and its command: `2:write 7`, or `2:-` for a no-op.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { EventKind, TraceEvent } from '../../../../sim-core/kernel/event.ts';
+import type { EventKind, TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
 import { formatEventLine } from '../../../../sim-core/testing/chapters.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { Configuration } from '../nodes/configuration.ts';

@@ -11,10 +11,10 @@
  * `chapters.ts` defines `run` and `skip`, and `story-faults.ts` the faults. A message that only
  * repeats the previous one on its link is omitted.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   runStoryByCommand,
   type Chapter,

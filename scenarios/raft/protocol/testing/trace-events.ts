@@ -1,6 +1,10 @@
 /** Builders for hand-written traces, used to test claims. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { getClient, event, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import {
+  getClient,
+  event,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 
 export function campaigns(node: string, term: number): EventBuilder {
   return emits(node, 'stands', { term });

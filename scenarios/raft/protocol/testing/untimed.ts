@@ -7,18 +7,18 @@
  * A run ends with an error message at the first violation that `observer.ts` finds.
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
-import { uniformBelow } from '../../../../sim-core/base/integers.ts';
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
+import { uniformBelow } from '../../../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Effect, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { Effect, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   standardStepper,
   type MachineState,
   type Input,
   type Stepper,
-} from '../../../../sim-core/kernel/stepper.ts';
+} from '../../../../sim-core/kernel/parts/stepper.ts';
 import { counter, raftServer, type RaftOptions } from '../index.ts';
 import { getMessages, type Envelope } from './outgoing.ts';
 import { getDurableFields } from './moves.ts';

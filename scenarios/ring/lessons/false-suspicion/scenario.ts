@@ -3,7 +3,7 @@
  * dropped member may still do.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, partition } from '../../../../sim-core/network/faults.ts';
 import { twoMemberListsAtWork } from '../../protocol/claims/claims.ts';
 import { livingMemberDropped, resultRecordedTwice } from '../../protocol/claims/fault-claims.ts';

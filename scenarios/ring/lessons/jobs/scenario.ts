@@ -3,10 +3,10 @@
  * member list assigns (the cut), in how the Master accepts new jobs, and in how results are
  * recorded.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, isolate } from '../../../../sim-core/network/faults.ts';
 import { TWELVE_HOURS } from '../../protocol/nodes/clock.ts';
 import { submittedOnceRunTwice, resultRecordedTwice } from '../../protocol/claims/fault-claims.ts';

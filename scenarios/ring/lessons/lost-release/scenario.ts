@@ -2,9 +2,9 @@
  * Scenario: the connection between the Master and A is reset while "resume" (SYNC 3) is in flight.
  * The variants differ in how the Master handles the missing reply.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { MASTER, ring, type RingOptions } from '../../protocol/index.ts';
 import {
   masterBelievesAllIsWell,

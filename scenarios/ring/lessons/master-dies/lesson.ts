@@ -1,5 +1,5 @@
 /** Lesson: the Master crashes during a resize, and a standby may take over. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   EXECUTED_TWICE,
   RING_STOPPED_FOREVER,

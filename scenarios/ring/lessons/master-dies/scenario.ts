@@ -3,7 +3,7 @@
  * the Master crashes or is only partitioned. The standby cannot tell these apart.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, partition } from '../../../../sim-core/network/faults.ts';
 import { stoppedBeforePhase2, syncToBelowDone } from '../../protocol/claims/claims.ts';
 import { twoMasters } from '../../protocol/claims/fault-claims.ts';

@@ -1,5 +1,5 @@
 /** Lesson: a member crashes during a resize, which the author calls a "glaring issue". */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   FALSE_SUSPICIONS,
   LIVING_MEMBER_DROPPED,

@@ -3,7 +3,7 @@
  * Master detects failures.
  */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import { twoMemberListsAtWork } from '../../protocol/claims/claims.ts';
 import {

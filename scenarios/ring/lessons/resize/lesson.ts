@@ -1,5 +1,5 @@
 /** Lesson: a fourth member joins, and the Master waits for replies in some or all phases. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   EXECUTED_TWICE,
   JOB_NEVER_RUN,

@@ -3,9 +3,9 @@
  * replies, in which members stop, and in whether a connection reset drops a SYNC.
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import {
   resumedMeetsUnsynchronised,
   stoppedBeforePhase2,

@@ -1,5 +1,5 @@
 /** Story steps shared by the variants of the resize. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { prose, type Beat } from '../../../shared/vocabulary.ts';
 import { replyArrives } from '../patterns.ts';
 

@@ -2,9 +2,9 @@
  * Scenario: A's replies may be delayed or duplicated. The variants differ in how the Master
  * distinguishes a current reply from a stale one.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { heal, oneWay } from '../../../../sim-core/network/faults.ts';
 import type { Network } from '../../../../sim-core/network/rules.ts';
 import {

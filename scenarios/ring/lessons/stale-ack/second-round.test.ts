@@ -3,8 +3,8 @@
  * at a moment when counting it would violate the claims.
  */
 import { expect, it } from 'vitest';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
-import { matchesFields, type Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
+import { matchesFields, type Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { run } from '../../../../sim-core/run/run.ts';
 import { scenario } from './scenario.ts';
 

@@ -3,8 +3,8 @@
  * Replies have no serial numbers here, so only the epoch shows that the reply is stale.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import type { Network, Rule } from '../../../../sim-core/network/rules.ts';
 import { MASTER, ring, TWELVE_HOURS, type RingOptions } from '../../protocol/index.ts';
 import type { Cluster, MinimalModel } from '../../../../sim-core/lesson/scenario.ts';

@@ -1,5 +1,5 @@
 /** What a user's fault means for the live ring, where no obstacle will say so. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Draft, Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';

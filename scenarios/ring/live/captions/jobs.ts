@@ -1,7 +1,7 @@
 /** Captions of the jobs in the live ring, from their submission to their results. */
-import { count, formatList, formatTimes } from '../../../../sim-core/base/format.ts';
+import { count, formatList, formatTimes } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { jobNumber } from '../../protocol/nodes/messages.ts';
 import type { Draft, Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';

@@ -1,8 +1,8 @@
 /** Captions of the live ring. An obstacle stays on screen for as long as it lasts. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type {
   Call,

@@ -1,5 +1,5 @@
 /** Obstacles of the live ring: what keeps it from working now, and what will end the wait. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { RepairedMaster } from '../../protocol/nodes/repaired-master-state.ts';
 import type { Scene, Wording } from '../../../../sim-core/run/live/captions/narrator.ts';

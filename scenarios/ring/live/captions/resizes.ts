@@ -1,8 +1,8 @@
 /** Captions of the live ring's Masters: the three phases of a resize, and failover. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { isBelief } from '../../protocol/claims/beliefs.ts';
 import type { RepairedMaster } from '../../protocol/nodes/repaired-master-state.ts';
 import type { Draft, Scene } from '../../../../sim-core/run/live/captions/narrator.ts';

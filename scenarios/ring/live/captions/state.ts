@@ -1,7 +1,7 @@
 /** The states of the live ring's nodes, as its captions read them. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { PartReading } from '../../../../sim-core/kernel/recorder.ts';
+import type { PartReading } from '../../../../sim-core/kernel/events/recorder.ts';
 import type { RingRecord } from '../../protocol/nodes/record.ts';
 import type { RepairedMaster } from '../../protocol/nodes/repaired-master-state.ts';
 import type { RepairedMember } from '../../protocol/nodes/repaired-member-rules.ts';

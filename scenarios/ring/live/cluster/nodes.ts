@@ -1,5 +1,5 @@
 /** The nodes of the live ring, and what the live screen reads from their states. */
-import { getFields, type Fields } from '../../../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { CommandOffer, LiveReading } from '../../../../sim-core/lesson/live.ts';
 import { MASTER, TWELVE_HOURS } from '../../protocol/index.ts';

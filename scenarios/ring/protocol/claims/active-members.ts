@@ -7,9 +7,9 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { violated, type Judgement } from '../../../../sim-core/checkers/claim.ts';
-import { projectMap, serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { violated, type Judgement } from '../../../../sim-core/checkers/claims/claim.ts';
+import { projectMap, serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 
 export const WORK_EVENTS = [

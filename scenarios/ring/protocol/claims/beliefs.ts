@@ -1,8 +1,8 @@
 /** Belief tracking. Claims use it to read what the Master and the members believe to be true. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { serializeState, projectMap } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 
 /** True if the event reports such a belief. @param value matches any value if omitted */

@@ -1,6 +1,6 @@
 /** Descriptions of the ring claims, as shown in the catalogue. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../sim-core/checkers/claims/measure.ts';
 
 const DOCUMENT = 'Summary of My Explorative Work on the RPC Library, MasterServer';
 

@@ -1,7 +1,7 @@
 /** Ring claims on hand-written traces, with and without stopped members. */
 import { describe, expect, it } from 'vitest';
-import { crashes, executes, reports } from '../../../../sim-core/testing/request-events.ts';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { crashes, executes, reports } from '../../../../sim-core/testing/events/request-events.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { stoppedBeforePhase2, twoMemberListsAtWork } from './claims.ts';
 import { livingMemberDropped } from './fault-claims.ts';
 import { RING_STOPPED } from '../nodes/messages.ts';

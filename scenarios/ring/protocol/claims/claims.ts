@@ -3,12 +3,12 @@
  * members report what they do. Each claim compares the two.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { formatTimes } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
-import { toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { ActiveMembers, judgeLateWork, WORK_EVENTS } from './active-members.ts';
 import {
   RESUMED_MEETS_UNSYNCHRONISED,

@@ -1,12 +1,12 @@
 /** Fault-tolerance claims: false suspicions, competing Masters and recorded results. */
-import { formatEach } from '../../../../sim-core/base/format.ts';
+import { formatEach } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Instant } from '../../../../sim-core/base/time.ts';
-import { violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
-import { projectMap, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
-import type { Observer } from '../../../../sim-core/checkers/observer.ts';
-import { timeBetween, type Measure } from '../../../../sim-core/checkers/measure.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { projectMap, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import type { Observer } from '../../../../sim-core/checkers/claims/observer.ts';
+import { timeBetween, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { StateMachine } from '../../../raft/protocol/index.ts';
 import {
   FALSE_SUSPICIONS,

@@ -6,11 +6,11 @@ import {
   violated,
   type Claim,
   type ClaimInfo,
-} from '../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../sim-core/checkers/first-breach.ts';
-import { projectMap, serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
+import { projectMap, serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { StateMachine } from '../../../raft/protocol/index.ts';
 import { Beliefs } from './beliefs.ts';
 import { RING_STOPPED, jobName, jobNumber } from '../nodes/messages.ts';

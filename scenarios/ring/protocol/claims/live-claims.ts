@@ -1,10 +1,10 @@
 /** Progress claims of a live ring, whose jobs and wanted list are not known in advance. */
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { holds, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
+import { holds, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import {
   Reachability,
   REACHABILITY_EVENTS,

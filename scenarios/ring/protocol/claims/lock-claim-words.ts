@@ -1,6 +1,6 @@
 /** Descriptions of the claims and measures in `lock-claims.ts`. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../sim-core/checkers/claims/measure.ts';
 
 export const DEADLOCK: ClaimInfo = {
   name: 'deadlock',

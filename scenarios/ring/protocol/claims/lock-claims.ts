@@ -1,7 +1,7 @@
 /** Lock claims and measures for a member with two threads. */
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
-import type { Measure } from '../../../../sim-core/checkers/measure.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../../sim-core/checkers/waiting/deadlock.ts';
 import { DEADLOCK, RESIZE_WAITS } from './lock-claim-words.ts';
 import { LIST } from '../nodes/list.ts';

@@ -1,20 +1,25 @@
 /**
  * Progress claims and measures: members that never resume, jobs that never run, and time stopped.
  */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
-import { holds, unknown, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
+import {
+  holds,
+  unknown,
+  violated,
+  type Claim,
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import { executedAtMostOnce } from '../../../../sim-core/checkers/exactly-once.ts';
-import { serializeState } from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver } from '../../../../sim-core/checkers/observer.ts';
-import type { Measure } from '../../../../sim-core/checkers/measure.ts';
+import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver } from '../../../../sim-core/checkers/claims/observer.ts';
+import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import {
   eventually,
   judgeMissingEvent,
 } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { withEventFilter } from '../../../../sim-core/checkers/event-filter.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
+import { withEventFilter } from '../../../../sim-core/checkers/claims/event-filter.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { Beliefs, isBelief } from './beliefs.ts';
 import {

@@ -3,8 +3,8 @@
  * about jobs, so with Raft the observer replays each applied command once.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { Observer } from '../../../../sim-core/checkers/observer.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import type { Observer } from '../../../../sim-core/checkers/claims/observer.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { ClientRequest, StateMachine } from '../../../raft/protocol/index.ts';
 import { jobNumber } from '../nodes/messages.ts';
 import type { RecordCommand, ReportResponse } from '../nodes/record.ts';

@@ -3,7 +3,7 @@
  * of the Master and the members. Options add the variants that its author suggests and other common
  * variants.
  */
-import { exactly, type Range } from '../../../../sim-core/base/integers.ts';
+import { exactly, type Range } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
 import {
@@ -11,7 +11,7 @@ import {
   definePart,
   type NodeSpec,
   type Part,
-} from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/part.ts';
 import type { Clock } from './clock.ts';
 import { createMasterMachine } from './master.machine.ts';
 import type { MasterSettings, MasterStart } from './master-rules.ts';

@@ -13,8 +13,8 @@ import {
   send,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { acquire, release, type LockResult } from '../../../locks/protocol/index.ts';
 import { LIST } from './list.ts';
 import * as rules from './member-rules.ts';

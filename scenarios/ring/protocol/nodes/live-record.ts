@@ -2,7 +2,7 @@
  * The record of a live ring. Clients submit jobs to it and change the wanted list in it, so a
  * request survives the crash of a Master. Its size is bounded, however long the ring runs.
  */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { StateMachine } from '../../../raft/protocol/index.ts';
 import { hasResult, listJobs, ringRecord } from './record.ts';

@@ -2,8 +2,8 @@
  * Master rules, phase by phase, as the document describes them. Each variant is a separate rule.
  */
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { findAffectedMembers, type Clock } from './clock.ts';
 import { jobName, epochField } from './messages.ts';
 import type {

@@ -18,8 +18,8 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   sendHeartbeat,
   announce,

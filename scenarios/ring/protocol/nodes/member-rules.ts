@@ -1,7 +1,7 @@
 /** Member rules: job processing first, then each phase in the order of the document's diagram. */
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, Payload } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing, Payload } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { getHourRange, findNextJob, findOwner, type Clock } from './clock.ts';
 import {
   RING_STOPPED,

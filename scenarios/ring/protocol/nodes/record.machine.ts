@@ -13,10 +13,10 @@ import {
   reply,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { ClientRequest, StateMachine } from '../../../raft/protocol/index.ts';
 import type { ClientCommand, ClientResponse } from './live-record.ts';
 import { jobName, type Delivered, type JobResult } from './messages.ts';

@@ -1,9 +1,9 @@
 /** Rules of the repaired Master and its standbys. The rule numbers refer to `repaired.ts`. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { flatMap } from '../../../../sim-core/base/lists.ts';
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { SERIALS_PER_INCARNATION } from './messages.ts';
 import type {
   Heartbeat,

@@ -1,6 +1,6 @@
 /** State and settings of the repaired Master and its standbys. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { Clock } from './clock.ts';
 import type { Phase } from './messages.ts';
 import type { RecordCommand } from './record.ts';

@@ -3,9 +3,9 @@
  * rules that tolerate faults. The rule numbers refer to `repaired.ts`.
  */
 import { address } from '../../../../sim-core/base/names.ts';
-import type { KeyedTimer, Outgoing, PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { KeyedTimer, Outgoing, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { findOwner } from './clock.ts';
 import {
   initialMember,

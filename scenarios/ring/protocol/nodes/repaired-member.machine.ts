@@ -19,7 +19,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import * as plain from './member-rules.ts';
 import type { RecordResponse, Delivered, LinkChange, NumberedSync } from './messages.ts';
 import type { RecordCommand, ReportResponse } from './record.ts';

@@ -1,7 +1,7 @@
 /** Faults that would lose a job or leave two lists in use, each in one run of the repaired ring. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import {
   crash,
   heal,

@@ -20,7 +20,7 @@
  * is unique.
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
-import { exactly } from '../../../../sim-core/base/integers.ts';
+import { exactly } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
 import {
@@ -28,7 +28,7 @@ import {
   definePart,
   type NodeSpec,
   type Part,
-} from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/part.ts';
 import { raftLibrary, raftServer, type StateMachine } from '../../../raft/protocol/index.ts';
 import type { RingConfig } from './as-written.ts';
 import { liveRecord } from './live-record.ts';

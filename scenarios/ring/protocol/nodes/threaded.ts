@@ -2,8 +2,8 @@
  * Two-threaded member: one thread reads SYNC and the other runs jobs. They share the member list
  * under an RWLock. The document's member has one thread. This is a common way to add a second.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import { definePart, type Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import { definePart, type Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { lock, type LockKind } from '../../../locks/protocol/index.ts';
 import { jobsMachine } from './jobs.machine.ts';
 import { LIST } from './list.ts';

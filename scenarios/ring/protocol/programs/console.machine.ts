@@ -3,12 +3,12 @@
  * results of its jobs. Each command is an operation, and the results are notes.
  */
 import { getItem } from '../../../../sim-core/base/checked.ts';
-import { formatList } from '../../../../sim-core/base/format.ts';
-import { exactly } from '../../../../sim-core/base/integers.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
+import { exactly } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { CommandInput, CommandSpecs } from '../../../../sim-core/kernel/command-spec.ts';
-import type { Begin, End, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { CommandInput, CommandSpecs } from '../../../../sim-core/kernel/parts/command-spec.ts';
+import type { Begin, End, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import {
   begin,
   call,
@@ -17,8 +17,8 @@ import {
   note,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import { defineNode, definePart, type NodeSpec } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import { defineNode, definePart, type NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import { raftLibrary } from '../../../raft/protocol/index.ts';
 import type { ClientCommand, ClientResponse } from '../nodes/live-record.ts';
 import type { RecordResponse } from '../nodes/messages.ts';

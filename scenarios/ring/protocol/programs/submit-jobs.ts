@@ -6,10 +6,10 @@
  *                                   |  result
  *        ^--------------------------+
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { programPart, waits } from '../../../shared/program/index.ts';
 import type { RecordResponse } from '../nodes/messages.ts';
 import type { RecordCommand, JobStatus } from '../nodes/record.ts';

@@ -3,9 +3,9 @@
  * or `A's reply 1`. That point is found in the same run without the fault.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
-import type { Intervention } from '../../../../sim-core/kernel/interventions.ts';
-import { at, when } from '../../../../sim-core/kernel/script.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
+import type { Intervention } from '../../../../sim-core/kernel/schedule/interventions.ts';
+import { at, when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crashAfter } from '../../../../sim-core/testing/crash-after.ts';
 import { crash, heal, partition } from '../../../../sim-core/network/faults.ts';
 import { MASTER, type RingOptions } from '../index.ts';

@@ -4,16 +4,16 @@
  *     3 to 4   D joins A, B and C         24 jobs, ready from the start
  *     4 to 3   D leaves them              a job takes A 200 ms, B 300, C 250, D 200
  */
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
-import { createMonitors } from '../../../../sim-core/checkers/claim.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { createMonitors } from '../../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
-import type { NodeReading, Recorder } from '../../../../sim-core/kernel/recorder.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
+import type { NodeReading, Recorder } from '../../../../sim-core/kernel/events/recorder.ts';
 import { runWorld } from '../../../../sim-core/kernel/run-world.ts';
-import { standardStepper } from '../../../../sim-core/kernel/stepper.ts';
-import { BOUNDS, type WorldSpec } from '../../../../sim-core/kernel/world.ts';
+import { standardStepper } from '../../../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS, type WorldSpec } from '../../../../sim-core/kernel/world/world.ts';
 import type { Network } from '../../../../sim-core/network/rules.ts';
 import {
   resumedMeetsUnsynchronised,

@@ -1,5 +1,5 @@
 /** Properties that a repaired ring must satisfy under any one or two faults. */
-import { createMonitors } from '../../../../sim-core/checkers/claim.ts';
+import { createMonitors } from '../../../../sim-core/checkers/claims/claim.ts';
 import { TWELVE_HOURS } from '../nodes/clock.ts';
 import { twoMemberListsAtWork } from '../claims/claims.ts';
 import { MASTER } from '../nodes/messages.ts';

@@ -2,12 +2,12 @@
  * Random faults for a repaired ring. A seed selects one or two: a message is lost, delayed,
  * reordered or duplicated, a node crashes and may restart, or the network partitions for a while.
  */
-import type { Choices } from '../../../../sim-core/base/choices.ts';
-import { uniformBetween } from '../../../../sim-core/base/integers.ts';
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
+import type { Choices } from '../../../../sim-core/base/random/choices.ts';
+import { uniformBetween } from '../../../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Intervention } from '../../../../sim-core/kernel/interventions.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Intervention } from '../../../../sim-core/kernel/schedule/interventions.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, partition, restart } from '../../../../sim-core/network/faults.ts';
 import type { Network } from '../../../../sim-core/network/rules.ts';
 import type { RingOptions } from '../index.ts';

@@ -1,5 +1,5 @@
 /** Hung RPC. A call that never returns, and the Lazy Pirate pattern that fixes it. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   ANOTHER_IS_SERVED,
   ANSWERED_OR_GIVEN_UP,

@@ -3,7 +3,7 @@
  * differ in how C waits.
  */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at, when } from '../../../../sim-core/kernel/script.ts';
+import { at, when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import {
   anotherIsServed,

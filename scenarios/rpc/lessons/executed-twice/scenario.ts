@@ -2,10 +2,10 @@
  * Scenario: C requests an effect, and retries if it gets no reply. The variants differ in what S
  * remembers.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { answeredOrGivenUp, waitsForever } from '../../protocol/claims.ts';
 import { rpcClient, rpcServer, rpcThreads, type ServerOptions } from '../../protocol/index.ts';

@@ -1,5 +1,5 @@
 /** Head-of-line blocking. Two clients share a single-threaded server. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   REPLY_FOR_ANOTHER,
   LONGEST_WAIT,

@@ -2,9 +2,9 @@
  * Scenario: A makes a long request and B makes short ones. The variants differ in the server's
  * architecture.
  */
-import { exactly } from '../../../../sim-core/base/integers.ts';
+import { exactly } from '../../../../sim-core/base/random/integers.ts';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import { pirateQueue, pirateWorker } from '../../protocol/pirate/index.ts';
 import {
   replyForAnother,

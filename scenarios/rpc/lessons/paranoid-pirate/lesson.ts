@@ -1,5 +1,5 @@
 /** Paranoid Pirate. A queue assigns jobs to workers, and has to track which workers are alive. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   EXECUTED_TWICE,
   JOB_GIVEN_TO_A_BUSY_WORKER,

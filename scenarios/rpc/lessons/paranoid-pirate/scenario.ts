@@ -2,10 +2,10 @@
  * Scenario: clients, a queue and two workers. Depending on the variant, the queue restarts, a
  * worker is slow, or there is no fault.
  */
-import { ratio, type Range } from '../../../../sim-core/base/integers.ts';
+import { ratio, type Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import {
   executedTwice,

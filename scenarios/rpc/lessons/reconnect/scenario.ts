@@ -1,6 +1,6 @@
 /** Scenario: C makes one request after another, and the server is down for a while. */
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at, when } from '../../../../sim-core/kernel/script.ts';
+import { at, when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { waitsForever } from '../../protocol/claims.ts';
 import { LAZY_PIRATE, rpcClient, rpcServer } from '../../protocol/index.ts';

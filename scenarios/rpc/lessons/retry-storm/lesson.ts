@@ -1,5 +1,5 @@
 /** Retry storm. Throughput collapses when clients retry against a slow server. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   CLIENT_GIVES_UP,
   DONE_TOO_LATE,

@@ -1,9 +1,9 @@
 /** Scenario: ten clients with one job each, and four server designs under the same faults. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { notApplicable } from '../../../../sim-core/checkers/measure.ts';
-import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import { notApplicable } from '../../../../sim-core/checkers/claims/measure.ts';
+import { at, when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { counter, raftClient, raftServer } from '../../../raft/protocol/index.ts';
 import { answeredOrGivenUp, someAreAnswered, waitsForever } from '../../protocol/claims.ts';

@@ -1,8 +1,8 @@
 /** Captions of the live RPC server. They set what a client knows against what S has executed. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
-import { formatTimes } from '../../../../sim-core/base/format.ts';
-import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { formatTimes } from '../../../../sim-core/base/text/format.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type {
   Call,

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about jobs and workers. The monitors are in `claims.ts`. */
-import type { ClaimInfo } from '../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../sim-core/checkers/claims/claim.ts';
 
 const GUIDE = 'ZeroMQ guide, chapter 4';
 

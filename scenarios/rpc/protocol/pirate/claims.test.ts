@@ -1,6 +1,6 @@
 /** Tests of the job claims on hand-written traces, in which Q gives jobs to W1 and W2. */
 import { describe, expect, it } from 'vitest';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { jobGivenToABusyWorker, jobGivenToADeadWorker, workersWaitForever } from './claims.ts';
 
 const POOL = { queue: 'Q', workers: ['W1', 'W2'] };

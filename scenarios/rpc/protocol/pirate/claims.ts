@@ -4,21 +4,21 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count, formatEach } from '../../../../sim-core/base/format.ts';
+import { count, formatEach } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import { executedAtMostOnce } from '../../../../sim-core/checkers/exactly-once.ts';
 import {
   serializeState,
   projectMap,
   stateUntilDecided,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   EXECUTED_TWICE,

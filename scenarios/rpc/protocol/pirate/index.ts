@@ -2,10 +2,15 @@
  * Pirate patterns from chapter 4 of the ZeroMQ guide: a queue with a list of ready workers, and the
  * workers. The clients come from `protocols/rpc`, and connect to the queue's `frontend`.
  */
-import { exactly } from '../../../../sim-core/base/integers.ts';
+import { exactly } from '../../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { RANDOM, defineNode, definePart, type NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import {
+  RANDOM,
+  defineNode,
+  definePart,
+  type NodeSpec,
+} from '../../../../sim-core/kernel/parts/part.ts';
 import type { Work } from '../index.ts';
 import { simplifiedSocket } from '../../../shared/zeromq/index.ts';
 import { HEARTBEAT_INTERVAL } from './defaults.ts';

@@ -7,8 +7,8 @@
  * We chose the queue, because the workers share it. The queue loses the keys when it crashes, and
  * does not reassign the job of a crashed worker.
  */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import { requestId, type Request } from '../index.ts';
 import { sendTo, type Received } from '../../../shared/zeromq/index.ts';
 import type { Job } from './messages.ts';

@@ -4,11 +4,11 @@
  * take a millisecond here.
  */
 import { describe, expect, it } from 'vitest';
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
 import { runWorld } from '../../../../sim-core/kernel/run-world.ts';
-import { standardStepper } from '../../../../sim-core/kernel/stepper.ts';
-import { BOUNDS } from '../../../../sim-core/kernel/world.ts';
+import { standardStepper } from '../../../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS } from '../../../../sim-core/kernel/world/world.ts';
 import { sendTo, socket } from '../../../shared/zeromq/index.ts';
 import { puppet } from '../../../shared/zeromq/testing/puppet.ts';
 import { pirateQueue, pirateWorker } from './index.ts';

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms, seconds } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { rpcClient } from '../index.ts';
 import { callSocket, recvFrom, sendTo, socket } from '../../../shared/zeromq/index.ts';

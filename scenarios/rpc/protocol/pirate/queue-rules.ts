@@ -2,7 +2,7 @@
  * Queue rules, in the order of `spqueue.py` and `ppqueue.py`: listing ready workers, dispatching
  * jobs and expiring silent workers.
  */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { recvFrom, sendTo, type Received, type SentInput } from '../../../shared/zeromq/index.ts';
 import { HEARTBEAT_INTERVAL, HEARTBEAT_LIVENESS } from './defaults.ts';
 import { getReturnAddress } from './keys.ts';

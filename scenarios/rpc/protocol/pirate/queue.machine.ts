@@ -18,7 +18,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import * as keys from './keys.ts';
 import type { PirateInput, Pattern } from './messages.ts';
 import { newQueue, type Queue } from './queue.ts';

@@ -1,7 +1,7 @@
 /** Pirate queue state: the ready workers and the jobs that it holds. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { HEARTBEAT_INTERVAL } from './defaults.ts';
 import type { Job, Pattern } from './messages.ts';
 

@@ -1,9 +1,9 @@
 /** Worker rules, in the order of `spworker.py` and `ppworker.py`. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import { RANDOM, type PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import { RANDOM, type PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import { requestId, getWorkDuration, type Request, type Work } from '../index.ts';
 import { callSocket, recvFrom, sendTo, type Received } from '../../../shared/zeromq/index.ts';
 import { HEARTBEAT_INTERVAL, HEARTBEAT_LIVENESS, INTERVAL_INIT, INTERVAL_MAX } from './defaults.ts';

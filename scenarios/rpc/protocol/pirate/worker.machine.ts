@@ -11,8 +11,14 @@
  * The worker has one thread. While it works or sleeps, it receives nothing and sends no heartbeats.
  */
 import type { AnyStateMachine } from 'xstate';
-import { call, defineMachine, fact, update, when } from '../../../../sim-core/kernel/machine.ts';
-import { RANDOM } from '../../../../sim-core/kernel/part.ts';
+import {
+  call,
+  defineMachine,
+  fact,
+  update,
+  when,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import { RANDOM } from '../../../../sim-core/kernel/parts/part.ts';
 import type { PirateInput, Pattern } from './messages.ts';
 import * as working from './worker-rules.ts';
 

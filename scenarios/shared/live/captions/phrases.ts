@@ -1,7 +1,7 @@
 /** Phrases that the captions of several systems share. */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { shorten } from '../../../../sim-core/base/packed.ts';
+import { shorten } from '../../../../sim-core/conventions/packed.ts';
 import { formatRoundedTime, ms, type Micros } from '../../../../sim-core/base/time.ts';
 import { readCommand } from '../../../../sim-core/run/live/captions/calls.ts';
 import type { Draft } from '../../../../sim-core/run/live/captions/narrator.ts';

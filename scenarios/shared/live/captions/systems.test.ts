@@ -1,7 +1,7 @@
 /** The captions of the store, the KVS, the RPC server and the ring, case by case. */
 import { describe, expect, test } from 'vitest';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { runForDisplay } from '../../../../sim-core/run/display-run.ts';
+import { runForDisplay } from '../../../../sim-core/run/display/display-run.ts';
 import { createLiveServer } from '../../../../sim-core/run/live/server.ts';
 import { kvs } from '../../../kvs/live/system.ts';
 import { ring } from '../../../ring/live/system.ts';

@@ -1,6 +1,6 @@
 /** The audit of a lesson's captions. It compares them with the ordinary run of the same spec. */
 import type { Scenario } from '../../../../sim-core/lesson/scenario.ts';
-import { runForDisplay, type RunPayload } from '../../../../sim-core/run/display-run.ts';
+import { runForDisplay, type RunPayload } from '../../../../sim-core/run/display/display-run.ts';
 import {
   MAX_REASON_LENGTH,
   MAX_TEXT_LENGTH,

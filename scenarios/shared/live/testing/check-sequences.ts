@@ -4,8 +4,8 @@
  * model must explain each of its violations. Within the model, every claim must be decided.
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
-import { NO_ERRORS } from '../../../../sim-core/base/no-errors.ts';
-import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
+import { NO_ERRORS } from '../../../../sim-core/conventions/no-errors.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { Cluster, Scenario } from '../../../../sim-core/lesson/scenario.ts';
 import { findTolerance, type Tolerance } from '../../../../sim-core/lesson/tolerance.ts';
 import { findBreaches } from '../../../../sim-core/run/assumptions/breaches.ts';

@@ -1,5 +1,5 @@
 /** Test helpers that open the live link of sketched logs. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { readLastMoment } from '../../../../sim-core/run/live/status.ts';
 import { writeLiveLink } from '../../../../sim-core/sketches/logs/live-link.ts';
 import { toLogs } from '../../../../sim-core/sketches/logs/testing/examples.ts';

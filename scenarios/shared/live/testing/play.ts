@@ -1,7 +1,7 @@
 /** Test helpers that play a live cluster, by hand or at random. */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { Result } from '../../../../sim-core/base/result.ts';
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
 import type { Scenario } from '../../../../sim-core/lesson/scenario.ts';
 import type { LiveAction } from '../../../../sim-core/run/live/actions.ts';
 import { LivePlayer } from '../../../../sim-core/run/live/player.ts';

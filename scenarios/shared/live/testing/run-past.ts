@@ -1,5 +1,5 @@
 /** The past of a run at one time. It searches the raw trace, and shares nothing with narrators. */
-import { getFields, type Fields } from '../../../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { Reachability } from '../../../../sim-core/trace/faults/reachability.ts';

@@ -1,5 +1,5 @@
 /** A live run for tests, which reads the results of its commands. */
-import { getFields } from '../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import { toBugVariant, type Suggestion } from '../../../../sim-core/lesson/live.ts';
 import type { Scenario } from '../../../../sim-core/lesson/scenario.ts';

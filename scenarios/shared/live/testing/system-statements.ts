@@ -1,5 +1,5 @@
 /** What the sentences of the store, the KVS, the RPC server and the ring say about a trace. */
-import { getFields, type Fields } from '../../../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../../../sim-core/base/text/fields.ts';
 import type { FlatEvent, RunPast, Statement } from './run-past.ts';
 
 const NODE = String.raw`\b([A-FSXY]|rank\d|server|Master|Deputy|Record)\b`;

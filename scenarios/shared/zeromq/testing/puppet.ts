@@ -7,22 +7,27 @@
  *       puppet('S', [socket('rep', 'REP')], [[9, recvFrom('rep')]]),
  *     ])
  */
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { call, defineMachine, setTimer, update } from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import {
+  call,
+  defineMachine,
+  setTimer,
+  update,
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import {
   defineNode,
   definePart,
   type NodeSpec,
   type Part,
-} from '../../../../sim-core/kernel/part.ts';
-import type { Recorder } from '../../../../sim-core/kernel/recorder.ts';
+} from '../../../../sim-core/kernel/parts/part.ts';
+import type { Recorder } from '../../../../sim-core/kernel/events/recorder.ts';
 import { runWorld } from '../../../../sim-core/kernel/run-world.ts';
-import type { ScriptedFault } from '../../../../sim-core/kernel/script.ts';
-import { standardStepper } from '../../../../sim-core/kernel/stepper.ts';
-import { BOUNDS } from '../../../../sim-core/kernel/world.ts';
-import type { TraceEvent } from '../../../../sim-core/kernel/event.ts';
+import type { ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
+import { standardStepper } from '../../../../sim-core/kernel/parts/stepper.ts';
+import { BOUNDS } from '../../../../sim-core/kernel/world/world.ts';
+import type { TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
 
 /** A call and its time in milliseconds. */
 export type Act = readonly [at: number, asked: PartCall];

@@ -1,5 +1,5 @@
 /** Check-then-act. Two clients try to book the last seat. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,

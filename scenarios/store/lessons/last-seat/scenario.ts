@@ -1,8 +1,8 @@
 /** Last seat scenario. Two clients want one seat. Variants differ in how they book it. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when } from '../../../../sim-core/kernel/schedule/script.ts';
 import type { Fault } from '../../../../sim-core/network/faults.ts';
 import { conflictRefused, storeIsLinearizable } from '../../protocol/claims/claims.ts';
 import { storeClient, storeServer } from '../../protocol/index.ts';

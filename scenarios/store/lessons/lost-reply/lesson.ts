@@ -1,5 +1,5 @@
 /** Lost replies. A client cannot tell whether its put happened, and has three ways to react. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { STORE_IS_LINEARIZABLE } from '../../protocol/claims/words/claim-words.ts';
 import {
   CLIENT_KNOWS_IN_THE_END,

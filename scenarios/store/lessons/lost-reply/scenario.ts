@@ -1,7 +1,7 @@
 /** Lost reply scenario. A's connection breaks now and then. Variants differ in how A reacts. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { storeIsLinearizable } from '../../protocol/claims/claims.ts';
 import { storeClient, storeServer } from '../../protocol/index.ts';
 import { retryWrite, type RetryOptions } from '../../protocol/programs/retry-write.ts';

@@ -3,9 +3,9 @@
  * the next node in the ring, which holds the first replica if there are replicas. Variants differ
  * in the number of copies. In the last variant only the replica crashes, just before the update.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash } from '../../../../sim-core/network/faults.ts';
 import {
   acknowledgedUpdateLost,

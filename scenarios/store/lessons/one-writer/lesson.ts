@@ -1,5 +1,5 @@
 /** Single-writer principle. Each entry has one producer, and other clients only read it. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   LOST_SILENTLY,
   STORE_IS_LINEARIZABLE,

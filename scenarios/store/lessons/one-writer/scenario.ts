@@ -2,10 +2,10 @@
  * Single-writer scenario. Two clients each set a price, and a till reads both. Variants differ in
  * which client writes which entry.
  */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import type { Fault } from '../../../../sim-core/network/faults.ts';
 import { storeIsLinearizable } from '../../protocol/claims/claims.ts';
 import { storeClient, storeServer } from '../../protocol/index.ts';

@@ -1,5 +1,5 @@
 /** An entry used as a lock, under crashes, expiry and lost replies. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   LOCK_NEVER_FREE,
   REFUSED_BY_OWN_PUT,

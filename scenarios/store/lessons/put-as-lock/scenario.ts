@@ -1,8 +1,8 @@
 /** Lock scenario. Two clients use an entry as a lock. Variants differ in the faults injected. */
-import { ratio } from '../../../../sim-core/base/integers.ts';
+import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
-import { when, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
+import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, THAT_NODE, type Fault } from '../../../../sim-core/network/faults.ts';
 import { storeClient, storeServer } from '../../protocol/index.ts';
 import {

@@ -1,5 +1,5 @@
 /** Put versus update, the first lesson. The store is correct, yet A silently loses its write. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   BOTH_READ_BACK,
   CONFLICT_REFUSED,

@@ -1,5 +1,5 @@
 /** Stale reads. A restarted replica is read before it has caught up. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { READS_THE_NEWEST } from '../../protocol/claims/words/claim-words.ts';
 import { EVERYONE_IS_ANSWERED, FOUND } from '../../protocol/claims/words/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../../shared/vocabulary.ts';

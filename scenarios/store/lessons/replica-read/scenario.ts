@@ -4,7 +4,7 @@
  * may be read.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at } from '../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { readsTheNewest } from '../../protocol/claims/claims.ts';
 import { everyoneIsAnswered, found } from '../../protocol/claims/hive-claims.ts';

@@ -2,8 +2,8 @@
  * Durability scenario. Two clients each put an entry, the power fails briefly, and they read back.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import { at, when } from '../../../../sim-core/kernel/script.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import { at, when } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { sessionGuaranteesHold, storeIsLinearizable } from '../../protocol/claims/claims.ts';
 import {

@@ -1,5 +1,5 @@
 /** Ring lookup while nodes join. The client reports an error after three failed attempts. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   EVERYONE_IS_ANSWERED,
   FOUND,

@@ -2,7 +2,7 @@
  * A shared value, "stock3". Repeats the run of *both update* from “Put versus update”, and checks
  * it against a different claim.
  */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import {
   BOTH_READ_BACK,
   READS_THE_NEWEST,

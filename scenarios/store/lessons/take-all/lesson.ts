@@ -1,5 +1,5 @@
 /** Atomic exchange. One client empties a mailbox while others write to it. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { STORE_IS_LINEARIZABLE } from '../../protocol/claims/words/claim-words.ts';
 import {
   EVERY_LETTER_IS_POSTED,

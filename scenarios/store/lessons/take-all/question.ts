@@ -1,5 +1,5 @@
 /** Question: a mailbox is emptied while letters arrive. Is any letter lost? */
-import { formatList } from '../../../../sim-core/base/format.ts';
+import { formatList } from '../../../../sim-core/base/text/format.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import {
   beforeOrAfter,

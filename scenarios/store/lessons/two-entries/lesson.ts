@@ -1,5 +1,5 @@
 /** Torn reads. Two related entries are read while they are being written. */
-import type { Pattern } from '../../../../sim-core/kernel/pattern.ts';
+import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { STORE_IS_LINEARIZABLE } from '../../protocol/claims/words/claim-words.ts';
 import {
   MISMATCH_NOTICED,

@@ -3,7 +3,7 @@
  * and the last of them. Variants differ in the call.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, restart } from '../../../../sim-core/network/faults.ts';
 import { everyoneIsAnswered, halfDone, okAndNotDone } from '../../protocol/claims/hive-claims.ts';
 import { hiveClient, hiveNode } from '../../protocol/index.ts';

@@ -1,8 +1,8 @@
 /** Captions of the live store. Each result is explained by the write that its call found. */
-import { getFields, getOwn } from '../../../../sim-core/base/fields.ts';
-import { count, formatTimes } from '../../../../sim-core/base/format.ts';
-import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { getFields, getOwn } from '../../../../sim-core/base/text/fields.ts';
+import { count, formatTimes } from '../../../../sim-core/base/text/format.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import * as words from '../../protocol/claims/words/claim-words.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type {

@@ -1,7 +1,7 @@
 /** The write that produced an entry's current value, according to the store's facts. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { serializeState, projectMap } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 
 export interface LastWrite {

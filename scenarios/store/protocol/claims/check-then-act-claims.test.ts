@@ -1,6 +1,6 @@
 /** Tests the ABA claim on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { fooled } from './check-then-act-claims.ts';
 import { commits, reads } from '../testing/history-builders.ts';
 

@@ -1,8 +1,8 @@
 /** Claims about check-then-act clients, which read an entry, think, and then write it. */
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { withEventFilter } from '../../../../sim-core/checkers/event-filter.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { withEventFilter } from '../../../../sim-core/checkers/claims/event-filter.ts';
 import { mutualExclusion } from '../../../../sim-core/checkers/waiting/mutual-exclusion.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { refusedByOwnPut } from './reply-claims.ts';
 import {
   BOOKED_TWICE,

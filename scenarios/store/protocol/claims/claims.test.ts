@@ -1,6 +1,6 @@
 /** Tests each claim's outcome and exact witness on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   bothClientsReadBack,
   conflictRefused,
@@ -14,7 +14,7 @@ import {
   judgeEvents,
   measureEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { believes, calls, commits, ends, notices, reads } from '../testing/history-builders.ts';
 import {
   attempts,

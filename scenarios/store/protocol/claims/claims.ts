@@ -9,19 +9,19 @@ import {
   type Claim,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   createHistoryRecorder,
   type HistoryOperation,
-} from '../../../../sim-core/checkers/history.ts';
+} from '../../../../sim-core/checkers/histories/history.ts';
 import {
   serializeState,
   projectMap,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { linearizable } from '../../../../sim-core/checkers/linearizable.ts';
-import { longestWait, type Measure } from '../../../../sim-core/checkers/measure.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { linearizable } from '../../../../sim-core/checkers/linearizability/linearizable.ts';
+import { longestWait, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { toAnyModel } from '../../../../sim-core/checkers/models/all.ts';
 import { entryStore } from '../../../../sim-core/checkers/models/entry-store.ts';
 import {
@@ -31,7 +31,7 @@ import {
 } from '../../../../sim-core/checkers/progress/eventually.ts';
 import { sessionGuarantees } from '../../../../sim-core/checkers/sessions/claims.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   BOTH_READ_BACK,

@@ -5,7 +5,7 @@ import {
   judgeEvents,
   measureEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { actedOnAnOldPrice, ageAtUse, priceReads } from './delay-claims.ts';
 import { calls, commits, reads } from '../testing/history-builders.ts';
 

@@ -1,7 +1,7 @@
 /** Claims and measures about clients that act on stale reads. */
-import { count } from '../../../../sim-core/base/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { eventCount, type Measure } from '../../../../sim-core/checkers/measure.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import { eventCount, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { getClient } from './authors.ts';
 import { isFact } from './claims.ts';
 import { ACTED_ON_AN_OLD_PRICE, AGE_AT_USE, LOOKS } from './words/delay-claim-words.ts';

@@ -1,20 +1,23 @@
 /** Durability claims. Acknowledged writes survive, and rejected writes never appear. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { historyClaim } from '../../../../sim-core/checkers/history-claim.ts';
+import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   createHistoryRecorder,
   type HistoryOperation,
-} from '../../../../sim-core/checkers/history.ts';
-import { projectMap, stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/histories/history.ts';
+import {
+  projectMap,
+  stateUntilDecided,
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { eachEventually } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { getField, isFact, getVersion } from './claims.ts';
 import {

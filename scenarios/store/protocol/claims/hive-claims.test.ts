@@ -1,12 +1,12 @@
 /** Tests each hive claim, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { at, ms, type Instant } from '../../../../sim-core/base/time.ts';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   event,
   judgeEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import {
   acknowledgedPutOverwritten,
   acknowledgedUpdateLost,

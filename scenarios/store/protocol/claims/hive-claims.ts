@@ -4,9 +4,9 @@
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import { ms, formatRoundedTime } from '../../../../sim-core/base/time.ts';
-import { historyClaim } from '../../../../sim-core/checkers/history-claim.ts';
+import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
   unknown,
@@ -15,15 +15,15 @@ import {
   type ClaimInfo,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   createHistoryRecorder,
   type HistoryOperation,
-} from '../../../../sim-core/checkers/history.ts';
-import { stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
-import { linearizableMemory } from '../../../../sim-core/checkers/linearizable-memory.ts';
-import { judgeHistory } from '../../../../sim-core/checkers/linearizable.ts';
-import { NEEDS_TIME } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/histories/history.ts';
+import { stateUntilDecided } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { linearizableMemory } from '../../../../sim-core/checkers/linearizability/linearizable-memory.ts';
+import { judgeHistory } from '../../../../sim-core/checkers/linearizability/linearizable.ts';
+import { NEEDS_TIME } from '../../../../sim-core/checkers/claims/memory.ts';
 import { toAnyModel } from '../../../../sim-core/checkers/models/all.ts';
 import { entryStore } from '../../../../sim-core/checkers/models/entry-store.ts';
 import {
@@ -31,7 +31,7 @@ import {
   eventually,
   onOperationEnd,
 } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { markVacuity } from '../../../../sim-core/checkers/vacuity.ts';
+import { markVacuity } from '../../../../sim-core/checkers/linearizability/vacuity.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { getSession } from './authors.ts';
 import { getField } from './claims.ts';

@@ -1,8 +1,11 @@
 /** Tests the lock claims, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { crashes } from '../../../../sim-core/testing/request-events.ts';
-import { judgeEvents, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
-import { has, releases, wants } from '../../../../sim-core/testing/waiting.ts';
+import { crashes } from '../../../../sim-core/testing/events/request-events.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
+import { has, releases, wants } from '../../../../sim-core/testing/events/waiting.ts';
 import { lockNeverFree, removedAnothersLock } from './lock-claims.ts';
 import { commits } from '../testing/history-builders.ts';
 

@@ -1,15 +1,18 @@
 /** Claims about an entry used as a lock, checked against the facts of the clients and the store. */
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   unknown,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { serializeState, stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
-import { readFact } from '../../../../sim-core/checkers/stated.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  serializeState,
+  stateUntilDecided,
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { mutualExclusion } from '../../../../sim-core/checkers/waiting/mutual-exclusion.ts';
 import { RESOURCE_EVENTS, WaitForGraph } from '../../../../sim-core/checkers/waiting/wait-for.ts';
 import { Authors, getClient } from './authors.ts';

@@ -1,6 +1,9 @@
 /** Tests the mailbox claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { judgeEvents, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { everyLetterArrives, letterLost } from './mailbox-claims.ts';
 import { believes, calls, commits, ends } from '../testing/history-builders.ts';
 

@@ -1,11 +1,16 @@
 /** Claims about an entry used as a mailbox. They track the location of every letter. */
-import { holds, unknown, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import { createHistoryRecorder } from '../../../../sim-core/checkers/history.ts';
-import { serializeState, toKeySet } from '../../../../sim-core/checkers/monitor-state.ts';
+import {
+  holds,
+  unknown,
+  violated,
+  type Claim,
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
+import { serializeState, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
-import { count, formatList } from '../../../../sim-core/base/format.ts';
-import { isLeftOpen } from '../../../../sim-core/kernel/event.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
+import { isLeftOpen } from '../../../../sim-core/kernel/events/event.ts';
 import { getField } from './claims.ts';
 import { EVERY_LETTER_IS_POSTED, LETTER_LOST } from './words/mailbox-claim-words.ts';
 import { parseLetters } from '../programs/mailbox.ts';

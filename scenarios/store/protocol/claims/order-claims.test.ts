@@ -1,7 +1,10 @@
 /** Tests the ordering claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { at } from '../../../../sim-core/base/time.ts';
-import { judgeEvents, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { everybodyReads, overtaken, programOrder, untilAllWritten } from './order-claims.ts';
 import { calls, commits, ends, reads } from '../testing/history-builders.ts';
 

@@ -1,14 +1,17 @@
 /** Claims about the execution order of a client's calls, and its effect on the client's reads. */
-import { count } from '../../../../sim-core/base/format.ts';
-import { historyClaim } from '../../../../sim-core/checkers/history-claim.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { POINT_FACTS, type HistoryOperation } from '../../../../sim-core/checkers/history.ts';
-import { timeBetween, type Measure } from '../../../../sim-core/checkers/measure.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  POINT_FACTS,
+  type HistoryOperation,
+} from '../../../../sim-core/checkers/histories/history.ts';
+import { timeBetween, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { eachEventually } from '../../../../sim-core/checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { getSession } from './authors.ts';

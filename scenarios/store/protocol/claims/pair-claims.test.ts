@@ -4,7 +4,7 @@ import {
   judgeEvents,
   measureEvents,
   type EventBuilder,
-} from '../../../../sim-core/testing/event-builder.ts';
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { mismatchNoticed, readerGetsAPair, readings, tornPairAccepted } from './pair-claims.ts';
 import { THE_PAIR } from '../programs/read-pair.ts';
 import { calls, ends, states } from '../testing/history-builders.ts';

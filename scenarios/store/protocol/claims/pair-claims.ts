@@ -7,21 +7,21 @@ import {
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { createHistoryRecorder } from '../../../../sim-core/checkers/history.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
 import {
   serializeState,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver } from '../../../../sim-core/checkers/observer.ts';
-import { eventCount, type Measure } from '../../../../sim-core/checkers/measure.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver } from '../../../../sim-core/checkers/claims/observer.ts';
+import { eventCount, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import {
   eventually,
   judgeMissingEvent,
 } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   MISMATCH_NOTICED,

@@ -1,6 +1,9 @@
 /** Tests the producer and consumer claim on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { judgeEvents, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import { everyChangeArrives } from './purpose-claims.ts';
 import { calls, ends } from '../testing/history-builders.ts';
 

@@ -1,8 +1,8 @@
 /** A claim about producers and a consumer. */
-import { count } from '../../../../sim-core/base/format.ts';
-import { historyClaim } from '../../../../sim-core/checkers/history-claim.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claim.ts';
-import type { HistoryOperation } from '../../../../sim-core/checkers/history.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
+import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
+import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { HistoryOperation } from '../../../../sim-core/checkers/histories/history.ts';
 import { EVERY_CHANGE_ARRIVES } from './words/purpose-claim-words.ts';
 
 /**

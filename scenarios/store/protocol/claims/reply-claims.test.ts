@@ -1,7 +1,10 @@
 /** Tests the claims about lost replies, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { delivers, sends } from '../../../../sim-core/testing/request-events.ts';
-import { judgeEvents, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import { delivers, sends } from '../../../../sim-core/testing/events/request-events.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 import {
   clientKnowsInTheEnd,
   everybodyIsAnswered,

@@ -6,20 +6,20 @@ import {
   type ClaimInfo,
   type Judgement,
   type Monitor,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   createHistoryRecorder,
   type HistoryOperation,
-} from '../../../../sim-core/checkers/history.ts';
+} from '../../../../sim-core/checkers/histories/history.ts';
 import {
   projectMap,
   stateUntilDecided,
   toKeySet,
-} from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { eachEventually } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { RequestLedger } from '../../../../sim-core/checkers/requests.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/stated.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { RequestLedger } from '../../../../sim-core/checkers/histories/requests.ts';
+import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { Authors, getClient, type LastWrite } from './authors.ts';
 import {
   CLIENT_KNOWS_IN_THE_END,

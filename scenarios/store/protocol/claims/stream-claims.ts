@@ -3,29 +3,29 @@
  * server's facts.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
   violated,
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import {
   createHistoryRecorder,
   type HistoryOperation,
-} from '../../../../sim-core/checkers/history.ts';
+} from '../../../../sim-core/checkers/histories/history.ts';
 import {
   projectMap,
   countValues,
   stateUntilDecided,
-} from '../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver } from '../../../../sim-core/checkers/observer.ts';
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver } from '../../../../sim-core/checkers/claims/observer.ts';
 import {
   eventually,
   judgeMissingEvent,
 } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness } from '../../../../sim-core/checkers/stated.ts';
+import { toWitness } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { getField, isFact, getValue, getVersion } from './claims.ts';
 import {

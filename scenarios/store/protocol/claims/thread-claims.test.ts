@@ -1,7 +1,7 @@
 /** Tests the thread claims on handwritten histories, and a handle that two threads share. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../../sim-core/base/time.ts';
-import { event, judgeEvents } from '../../../../sim-core/testing/event-builder.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { runTiny } from '../../../../sim-core/testing/tiny.ts';
 import { countingThreads, storeServer } from '../index.ts';
 import { everyThreadAddsOne, incrementLost } from './thread-claims.ts';

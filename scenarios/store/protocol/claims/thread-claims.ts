@@ -1,14 +1,17 @@
 /** Claims about threads that share a handle and increment one counter. */
-import { count, formatList } from '../../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import { sum } from '../../../../sim-core/base/lists.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { createHistoryRecorder } from '../../../../sim-core/checkers/history.ts';
-import { projectMap, stateUntilDecided } from '../../../../sim-core/checkers/monitor-state.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
+import {
+  projectMap,
+  stateUntilDecided,
+} from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
 import { getSession } from './authors.ts';
 import { isFact, getValue, getVersion } from './claims.ts';

@@ -8,10 +8,10 @@ import {
   type Claim,
   type ClaimInfo,
   type Judgement,
-} from '../../../../sim-core/checkers/claim.ts';
-import { serializeState, projectMap } from '../../../../sim-core/checkers/monitor-state.ts';
-import { eventCount, type Measure } from '../../../../sim-core/checkers/measure.ts';
-import { checkedAtEnd } from '../../../../sim-core/checkers/memory.ts';
+} from '../../../../sim-core/checkers/claims/claim.ts';
+import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
+import { eventCount, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { eachEventually } from '../../../../sim-core/checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
@@ -24,7 +24,7 @@ import {
   LOST_SILENTLY,
   UPDATE_LOST,
 } from './words/claim-words.ts';
-import { count } from '../../../../sim-core/base/format.ts';
+import { count } from '../../../../sim-core/base/text/format.ts';
 import { getField, isFact, getValue, getVersion } from './claims.ts';
 
 /** A write that overwrote a version that its writer had not read. */

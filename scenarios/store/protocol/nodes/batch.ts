@@ -3,7 +3,7 @@
  * operation is ACID, the batch is not". A malformed operation is `skipped`.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { Begin, End, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { Begin, End, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import { endWithReply, result } from './client.machine.ts';
 import type { HiveClientContext } from './hive-client.machine.ts';
 import type { RunBatch } from './hive-messages.ts';

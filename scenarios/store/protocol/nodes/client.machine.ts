@@ -19,15 +19,15 @@ import {
   send,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import type {
   Begin,
   End,
   OperationOutcome,
   Outgoing,
   PartCall,
-} from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   getFields,
   type Received,

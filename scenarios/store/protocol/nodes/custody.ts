@@ -10,9 +10,9 @@
  *
  * At most one node has custody of an id, so no delay, partition or restart gives a wrong reply.
  */
-import { isBetween } from '../../../../sim-core/base/circle.ts';
+import { isBetween } from '../../../shared/circle.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing } from '../../../../sim-core/kernel/effects.ts';
+import type { Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { Migrated } from './hive-messages.ts';
 import { without } from './rules.ts';
 import { isInCustody, toStore, type Custody, type Shard } from './shard.ts';

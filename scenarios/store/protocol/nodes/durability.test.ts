@@ -8,7 +8,7 @@ import {
   standardStepper,
   type MachineState,
   type Input,
-} from '../../../../sim-core/kernel/stepper.ts';
+} from '../../../../sim-core/kernel/parts/stepper.ts';
 import type { StorageOptions } from './durability.ts';
 import { serverMachine } from './server.machine.ts';
 

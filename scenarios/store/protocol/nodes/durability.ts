@@ -15,7 +15,7 @@
  * demand. In transient mode "evicted entries will be lost" ("Persistence").
  */
 import { compareNames } from '../../../../sim-core/base/names.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { Received, StoreRequest } from './messages.ts';
 import { changes, outcome, without, type Server } from './rules.ts';
 

@@ -1,6 +1,6 @@
 /** Tests entry expiry on the daemon's state machine. */
 import { describe, expect, it } from 'vitest';
-import { readState, standardStepper } from '../../../../sim-core/kernel/stepper.ts';
+import { readState, standardStepper } from '../../../../sim-core/kernel/parts/stepper.ts';
 import { EXPIRY } from './expiry.ts';
 import type { StoreRequest } from './messages.ts';
 import { serverMachine } from './server.machine.ts';

@@ -11,10 +11,10 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { KeyedTimer } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { TimerRange } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { KeyedTimer } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { TimerRange } from '../../../../sim-core/kernel/parts/part.ts';
 import type { Received, StoreRequest } from './messages.ts';
 import { changes, getVersion, type Server } from './rules.ts';
 

@@ -12,7 +12,7 @@
  *
  * The code shared with the single-server library is in `client.machine.ts`.
  */
-import { hashToId } from '../../../../sim-core/base/circle.ts';
+import { hashToId } from '../../../shared/circle.ts';
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
 import {
   begin,
@@ -22,14 +22,14 @@ import {
   send,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import type {
   Begin,
   End,
   OperationOutcome,
   Outgoing,
   PartCall,
-} from '../../../../sim-core/kernel/effects.ts';
+} from '../../../../sim-core/kernel/parts/effects.ts';
 import * as batch from './batch.ts';
 import * as library from './client.machine.ts';
 import type { RemoveAll, RunBatch, Successor } from './hive-messages.ts';

@@ -2,7 +2,7 @@
  * Messages between the nodes of a hive (a wrpme cluster). The `ring` parts maintain the ring, using
  * Chord's names. The `store` parts migrate and replicate entries.
  */
-import type { Arc, Peer } from '../../../../sim-core/base/circle.ts';
+import type { Arc, Peer } from '../../../shared/circle.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { StoreRequest } from './messages.ts';
 

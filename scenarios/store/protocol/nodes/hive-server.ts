@@ -11,7 +11,7 @@ import {
   send,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import * as custody from './custody.ts';
 import type { OperationName } from './messages.ts';
 import * as migration from './migration.ts';

@@ -7,8 +7,8 @@
  * reconnects once and waits a limited time for a stable ring.
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
-import { hashToId, type Peer } from '../../../../sim-core/base/circle.ts';
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import { hashToId, type Peer } from '../../../shared/circle.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { seconds, type Micros } from '../../../../sim-core/base/time.ts';
 import {
@@ -16,7 +16,7 @@ import {
   definePart,
   type NodeSpec,
   type Part,
-} from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/part.ts';
 import { TIMEOUT } from './client.machine.ts';
 import { hiveClientMachine } from './hive-client.machine.ts';
 import type { ReadsReplicas } from './hive-server.ts';

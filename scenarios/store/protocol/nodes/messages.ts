@@ -4,7 +4,7 @@
  * Contents are strings.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Payload } from '../../../../sim-core/kernel/effects.ts';
+import type { Payload } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { ErrorName } from './errors.ts';
 import type { StreamInfo, StreamRequest } from './streaming.ts';
 

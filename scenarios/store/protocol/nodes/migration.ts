@@ -8,9 +8,9 @@
  *        | stored car  -------------->  |  forgets car
  *        |  <----------------- migrated |
  */
-import { hashToId, isOnArc, arcsOverlap, type Arc } from '../../../../sim-core/base/circle.ts';
+import { hashToId, isOnArc, arcsOverlap, type Arc } from '../../../shared/circle.ts';
 import { compareNames, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, PartCall, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
+import type { Outgoing, PartCall, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
 import { splitCustody } from './custody.ts';
 import type {
   LinkChange,

@@ -14,8 +14,8 @@
  * Threads also share this part. "All API are thread safe", so concurrent calls do not interfere and
  * each thread gets its own reply.
  */
-import { call, defineMachine, open, update } from '../../../../sim-core/kernel/machine.ts';
-import type { Open, PartCall } from '../../../../sim-core/kernel/effects.ts';
+import { call, defineMachine, open, update } from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Open, PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { ProgramCall } from './messages.ts';
 
 type Pipeline = {

@@ -10,8 +10,8 @@
  * serves the write that it accepted, which is sure to be chosen only among up to three nodes.
  */
 import { parseAddress } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact, OnBehalf } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact, OnBehalf } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { Migrant, Replicate, Replicated } from './hive-messages.ts';
 import type { Received, StoreRequest } from './messages.ts';
 import { isOutdated } from './migration.ts';

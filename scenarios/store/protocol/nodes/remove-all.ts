@@ -17,8 +17,8 @@
  * without a connection is skipped.
  */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { LinkChange, RemoveAllFrom } from './hive-messages.ts';
 import type { Received } from './messages.ts';
 import { getVersion } from './rules.ts';

@@ -4,10 +4,10 @@
  * replicated". The owner executes a call immediately. It holds back the reply until every follower
  * has the version that the reply reveals.
  */
-import { hashToId, isOnArc } from '../../../../sim-core/base/circle.ts';
+import { hashToId, isOnArc } from '../../../shared/circle.ts';
 import { compareNames, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Outgoing, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { Migrant, Replicate, Replicated, Versions } from './hive-messages.ts';
 import type { Received, StoreRequest } from './messages.ts';
 import { changes, getRow, getVersion, without } from './rules.ts';

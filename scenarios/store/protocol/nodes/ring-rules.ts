@@ -10,7 +10,7 @@ import {
   nextId,
   type Arc,
   type Peer,
-} from '../../../../sim-core/base/circle.ts';
+} from '../../../shared/circle.ts';
 import { canonical } from '../../../../sim-core/base/json.ts';
 import {
   address,
@@ -23,8 +23,8 @@ import type {
   Outgoing,
   PartCall,
   ReplyEffect,
-} from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+} from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type {
   CheckPredecessor,
   FindSuccessor,

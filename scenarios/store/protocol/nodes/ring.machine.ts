@@ -28,7 +28,7 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
 import type {
   CheckPredecessor,
   FindSuccessor,

@@ -5,7 +5,7 @@
 import { assert, unreachable } from '../../../../sim-core/base/assert.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
 import type { Received, Reply, StoreError, StoreRequest } from './messages.ts';
 import { getStream, openStream, type StreamInfo } from './streaming.ts';
 

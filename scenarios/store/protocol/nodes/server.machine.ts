@@ -17,9 +17,9 @@ import {
   reply,
   update,
   when,
-} from '../../../../sim-core/kernel/machine.ts';
-import type { Locks, PartInput } from '../../../../sim-core/kernel/part.ts';
-import type { Input } from '../../../../sim-core/kernel/stepper.ts';
+} from '../../../../sim-core/kernel/parts/machine.ts';
+import type { Locks, PartInput } from '../../../../sim-core/kernel/parts/part.ts';
+import type { Input } from '../../../../sim-core/kernel/parts/stepper.ts';
 import * as durability from './durability.ts';
 import { expires, withExpiry } from './expiry.ts';
 import { beforeCalls, betweenNodes, type ShardSettings } from './hive-server.ts';

@@ -2,16 +2,10 @@
  * A shard: the entries that one hive node owns, according to its ring position. Migration is in
  * `migration.ts`, and replication is in `replicas.ts`.
  */
-import {
-  sortClockwise,
-  hashToId,
-  isOnArc,
-  type Arc,
-  type Peer,
-} from '../../../../sim-core/base/circle.ts';
+import { sortClockwise, hashToId, isOnArc, type Arc, type Peer } from '../../../shared/circle.ts';
 import { address, type NodeId } from '../../../../sim-core/base/names.ts';
-import type { Outgoing, Payload, ReplyEffect } from '../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../sim-core/kernel/part.ts';
+import type { Outgoing, Payload, ReplyEffect } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../sim-core/kernel/parts/part.ts';
 import type { Migrate, Placed, Pull, Replica, Versions } from './hive-messages.ts';
 import type { Received, StoreError, StoreRequest } from './messages.ts';
 import { getRow, getVersion, without, type Server } from './rules.ts';

@@ -12,8 +12,8 @@
  * "Streaming will no longer be possible". After a conflict the program can only close the stream
  * and open a new one. The program chooses the new stream's offset.
  */
-import { call, defineMachine, update, when } from '../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import { call, defineMachine, update, when } from '../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { StoreResult } from './messages.ts';
 
 /** The manual's `stream_tracker`, without its buffer. */

@@ -3,7 +3,7 @@
  * substring and writes the whole entry back.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits } from '../../../shared/program/index.ts';
 import type { StoreResult } from '../nodes/messages.ts';
 import { invoke, isOk } from './calls.ts';

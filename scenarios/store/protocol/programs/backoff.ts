@@ -3,7 +3,7 @@
  * and then waits longer after each failure.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { TimerRange } from '../../../../sim-core/kernel/part.ts';
+import type { TimerRange } from '../../../../sim-core/kernel/parts/part.ts';
 
 /** The backoff fields of a program's context. */
 export type BackoffState = {

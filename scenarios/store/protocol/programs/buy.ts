@@ -1,6 +1,6 @@
 /** A program that polls a price and, at a random moment, buys at the last price it read. */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart } from '../../../shared/program/index.ts';
 import type { StoreRequest, StoreResult } from '../nodes/messages.ts';
 import { invoke, isOk } from './calls.ts';

@@ -1,5 +1,5 @@
 /** Helpers for programs to call the client library and test its results. */
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
 import type { StoreRequest, StoreResult } from '../nodes/messages.ts';
 
 export function invoke(request: StoreRequest): PartCall {

@@ -7,10 +7,10 @@
  *                ^  |                        ^  |
  *        again --+  +-- rejected             +--+ no reply: retry
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits, type Path } from '../../../shared/program/index.ts';
 import type { StoreRequest, StoreResult } from '../nodes/messages.ts';
 import { invoke, isOk, isUnknown } from './calls.ts';

@@ -3,8 +3,8 @@
  * wanted one. The entry may have changed by the time of the write.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits } from '../../../shared/program/index.ts';
 import type { StoreRequest, StoreResult } from '../nodes/messages.ts';
 import { invoke, isOk, isUnknown } from './calls.ts';

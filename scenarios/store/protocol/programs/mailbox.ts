@@ -2,8 +2,8 @@
  * Programs for an entry used as a mailbox. Senders append letters, and the owner takes them out.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits } from '../../../shared/program/index.ts';
 import type { StoreRequest, StoreResult } from '../nodes/messages.ts';
 import { invoke, isOk, isUnknown } from './calls.ts';

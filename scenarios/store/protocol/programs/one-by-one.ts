@@ -1,7 +1,7 @@
 /** A program that makes its calls in sequence, each after the previous one completes. */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits } from '../../../shared/program/index.ts';
 import type { StoreResult } from '../nodes/messages.ts';
 import { isUnknown } from './calls.ts';

@@ -3,9 +3,9 @@
  * the film. Its reaction to `conflict` is configurable.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits } from '../../../shared/program/index.ts';
 import type { StreamCall, StreamResult } from '../nodes/stream.machine.ts';
 

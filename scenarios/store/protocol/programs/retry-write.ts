@@ -4,8 +4,8 @@
  * first.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits, type Path } from '../../../shared/program/index.ts';
 import type { StoreResult } from '../nodes/messages.ts';
 import { invoke, isOk, isUnknown } from './calls.ts';

@@ -1,7 +1,7 @@
 /** A program that makes a fixed list of calls in order and continues after any result. */
-import type { Range } from '../../../../sim-core/base/integers.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { programPart, waits } from '../../../shared/program/index.ts';
 import type { RemoveAll, RunBatch } from '../nodes/hive-messages.ts';
 import type { StoreRequest, StoreResult } from '../nodes/messages.ts';

@@ -3,7 +3,7 @@
  * wait for each reply or pipeline its writes.
  */
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { programPart, waits, type Target } from '../../../shared/program/index.ts';
 import type { StoreResult } from '../nodes/messages.ts';
 import { invoke } from './calls.ts';

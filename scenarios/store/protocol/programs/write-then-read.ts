@@ -5,8 +5,8 @@
  */
 import { unreachable } from '../../../../sim-core/base/assert.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Fact } from '../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../sim-core/kernel/part.ts';
+import type { Fact } from '../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../sim-core/kernel/parts/part.ts';
 import { asks, programPart, waits } from '../../../shared/program/index.ts';
 import type { StoreRequest, StoreResult } from '../nodes/messages.ts';
 import { invoke, isOk } from './calls.ts';

@@ -1,6 +1,10 @@
 /** Builders for handwritten histories in claim tests. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { getClient, event, type EventBuilder } from '../../../../sim-core/testing/event-builder.ts';
+import {
+  getClient,
+  event,
+  type EventBuilder,
+} from '../../../../sim-core/testing/events/event-builder.ts';
 
 /** Begins a call. The request id, such as "A#1", also names the client. */
 export function calls(request: string, type: string, key: string, args: object = {}): EventBuilder {

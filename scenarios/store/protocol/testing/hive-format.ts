@@ -1,9 +1,9 @@
 /** Formatting for hive stories. Each event is one short line. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { EventKind, TraceEvent } from '../../../../sim-core/kernel/event.ts';
+import type { EventKind, TraceEvent } from '../../../../sim-core/kernel/events/event.ts';
 import { formatEventLine } from '../../../../sim-core/testing/chapters.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { Peer } from '../../../../sim-core/base/circle.ts';
+import type { Peer } from '../../../shared/circle.ts';
 import type { Ring } from '../nodes/ring-rules.ts';
 import type { Shard } from '../nodes/shard.ts';
 

@@ -12,9 +12,9 @@
  *
  * `chapters.ts` defines `run` and `skip`, and `story-faults.ts` defines the faults.
  */
-import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
 import {
   runStoryByCommand,
   type Chapter,

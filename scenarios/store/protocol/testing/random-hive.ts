@@ -2,12 +2,12 @@
  * Random hive runs. Founders and new nodes get random positions, clients make random calls, and
  * crashes and partitions occur. Then the faults stop, and the hive must converge.
  */
-import { uniformBelow, type Range } from '../../../../sim-core/base/integers.ts';
-import { keyedRng } from '../../../../sim-core/base/rng.ts';
+import { uniformBelow, type Range } from '../../../../sim-core/base/random/integers.ts';
+import { keyedRng } from '../../../../sim-core/base/random/rng.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { Claim } from '../../../../sim-core/checkers/claim.ts';
-import type { NodeSpec } from '../../../../sim-core/kernel/part.ts';
-import { at, type ScriptedFault } from '../../../../sim-core/kernel/script.ts';
+import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import type { NodeSpec } from '../../../../sim-core/kernel/parts/part.ts';
+import { at, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, partition, restart } from '../../../../sim-core/network/faults.ts';
 import type { Cluster } from '../../../../sim-core/lesson/scenario.ts';
 import { hiveClient, hiveNode, type HiveOptions } from '../nodes/hive.ts';

@@ -9,9 +9,9 @@
  * `story-faults.ts` defines the faults. Here `delay` is in seconds.
  */
 import { seconds } from '../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
-import { defineNode, type NodeSpec, type Part } from '../../../../sim-core/kernel/part.ts';
-import type { Input } from '../../../../sim-core/kernel/stepper.ts';
+import type { PartCall } from '../../../../sim-core/kernel/parts/effects.ts';
+import { defineNode, type NodeSpec, type Part } from '../../../../sim-core/kernel/parts/part.ts';
+import type { Input } from '../../../../sim-core/kernel/parts/stepper.ts';
 import {
   formatChapters,
   parseChapters,
@@ -19,7 +19,7 @@ import {
   type Chapter,
 } from '../../../../sim-core/testing/chapters.ts';
 import { timedProgram, type TimedCall } from '../../../../sim-core/testing/timed.ts';
-import { transcript } from '../../../../sim-core/trace/transcript.ts';
+import { transcript } from '../../../../sim-core/trace/words/transcript.ts';
 import type { OperationName, StoreRequest } from '../nodes/messages.ts';
 import { playingClient, storeServer } from '../index.ts';
 import { invoke } from '../programs/calls.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createBelow } from '../../../testing/below.ts';
 import { byDepth } from '../../../testing/depth.ts';
-import { loadBody } from '../../../testing/user-protocol.ts';
+import { loadBody } from '../../../testing/authoring/user-protocol.ts';
 
 /** The operations. Without `listsKeys`, no code can see the order of an object's keys. */
 const toLibrary = (listsKeys) => `

@@ -4,7 +4,15 @@
  * each of its items.
  */
 import type { Json } from '../../../base/json.ts';
-import { CLASS, escapeKey, formatKey, isOwnKey, ITEMS, MAP, SET } from '../../../base/packed.ts';
+import {
+  CLASS,
+  escapeKey,
+  formatKey,
+  isOwnKey,
+  ITEMS,
+  MAP,
+  SET,
+} from '../../../conventions/packed.ts';
 import { classes, type Layout } from '../../program/classes.ts';
 import { CALL_ID, watchCallId } from '../../program/call-id-reads.ts';
 import { pack } from '../../program/data.ts';

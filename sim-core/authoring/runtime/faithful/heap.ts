@@ -5,7 +5,7 @@
  * therefore lists these objects when it waits. When it runs again, it lists its own objects in the
  * same order, and the changes are made in them.
  */
-import { getFields, isObject, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 import { pack, unpack } from '../../program/data.ts';

@@ -1,8 +1,8 @@
 /** Keeps what packing loses, during one step or one evaluation of a claim. */
-import { getFields, isObject, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/text/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
-import { CLASS, escapeKey } from '../../../base/packed.ts';
-import { describes } from '../../../base/plain-order.ts';
+import { CLASS, escapeKey } from '../../../conventions/packed.ts';
+import { describes } from '../../../conventions/plain-order.ts';
 import { CALL_ID, ignoreReads, keepIds, peekCallId } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
 import { CHANGED, EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';

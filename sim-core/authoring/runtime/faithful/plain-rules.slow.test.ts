@@ -1,6 +1,6 @@
 /** Orders, references and `undefined` behave as in plain TypeScript, in runs and in searches. */
 import { describe, expect, it } from 'vitest';
-import { getVerdict, loadBody, loadSource } from '../../../testing/user-protocol.ts';
+import { getVerdict, loadBody, loadSource } from '../../../testing/authoring/user-protocol.ts';
 
 /** Returns what the seeds of `check`, its search and `explore` say about the claim `plain`. */
 function judge(body: string) {

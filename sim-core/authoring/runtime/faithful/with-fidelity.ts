@@ -1,7 +1,7 @@
 /** Runs steps and claims while a `Keeper` is current, unless the protocol has the old rules. */
-import type { Fields } from '../../../base/fields.ts';
-import type { Effect } from '../../../kernel/effects.ts';
-import type { NodeView } from '../../../kernel/system-view.ts';
+import type { Fields } from '../../../base/text/fields.ts';
+import type { Effect } from '../../../kernel/parts/effects.ts';
+import type { NodeView } from '../../../kernel/events/system-view.ts';
 import { describeError, UsageError } from '../../program/errors.ts';
 import { EXACT_FIELD } from '../../program/fidelity.ts';
 import type { MachineReply } from '../../program/machine.ts';

@@ -1,9 +1,9 @@
 /** The part of a step's reply that a verdict can depend on. */
-import { dropExact } from '../../../base/exact.ts';
-import { getFields, type Fields } from '../../../base/fields.ts';
+import { dropExact } from '../../../conventions/exact.ts';
+import { getFields, type Fields } from '../../../base/text/fields.ts';
 import { canonical, type LooseJson } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
-import type { Effect, Outgoing } from '../../../kernel/effects.ts';
+import type { Effect, Outgoing } from '../../../kernel/parts/effects.ts';
 import { GHOST_FIELD, RUNTIME_FIELD, type StepReply } from '../../program/program.ts';
 
 /** Returns the reply without the exact values of its state, its messages and its writes. */

@@ -2,9 +2,9 @@
  * The forms of sorted values. A sorted state of a node, or a sorted message, stands for several
  * exact *forms*, such as the orders of a set.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
-import type { MessageView, NodeView } from '../../../kernel/system-view.ts';
+import type { MessageView, NodeView } from '../../../kernel/events/system-view.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { EXACT_FIELD } from '../../program/fidelity.ts';
 import { toBody } from '../../program/payload.ts';

@@ -1,8 +1,8 @@
 /** The claims of a search with sorted states. All forms of what a claim read must agree. */
-import { getFields, type Fields } from '../../../base/fields.ts';
+import { getFields, type Fields } from '../../../base/text/fields.ts';
 import { canonical } from '../../../base/json.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { MessageView, NodeView } from '../../../kernel/system-view.ts';
+import type { MessageView, NodeView } from '../../../kernel/events/system-view.ts';
 import { EXACT_FIELD, HELD, KEYS } from '../../program/fidelity.ts';
 import type { Build, ClaimSource, Evaluation, HistoryData } from '../../program/program.ts';
 import { withExact, type FormTable } from './forms.ts';

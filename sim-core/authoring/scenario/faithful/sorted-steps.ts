@@ -4,12 +4,12 @@
  * with all other forms, which gives the forms of its results, until no new form appears. The cost
  * grows with the states of single nodes, and not with their combinations.
  */
-import { dropExact } from '../../../base/exact.ts';
-import type { Fields } from '../../../base/fields.ts';
+import { dropExact } from '../../../conventions/exact.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { parseAddress } from '../../../base/names.ts';
-import { isOwnKey } from '../../../base/packed.ts';
-import { isReordered } from '../../../base/plain-order.ts';
+import { isOwnKey } from '../../../conventions/packed.ts';
+import { isReordered } from '../../../conventions/plain-order.ts';
 import { EXACT_FIELD } from '../../program/fidelity.ts';
 import { RESTART, START } from '../../program/program.ts';
 import type { Build, StepReply, StepRequest } from '../../program/program.ts';

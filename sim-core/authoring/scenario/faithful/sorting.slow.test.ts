@@ -1,9 +1,9 @@
 /** A search with sorting finds what a search with exact states finds. */
 import { expect, it } from 'vitest';
-import { searchAll } from '../../../explore/states/search.ts';
+import { searchAll } from '../../../explore/exhaustive/search.ts';
 import { createBelow } from '../../../testing/below.ts';
 import { byDepth } from '../../../testing/depth.ts';
-import { getVerdict, loadBody } from '../../../testing/user-protocol.ts';
+import { getVerdict, loadBody } from '../../../testing/authoring/user-protocol.ts';
 
 const ON_VOTE = [
   's.seen.add(from)',

@@ -1,16 +1,16 @@
 /** A node and XState's own `createActor` get the same events and replies, and must agree. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import * as xstate from 'xstate';
-import { standardStepper } from '../../../kernel/stepper.ts';
+import { standardStepper } from '../../../kernel/parts/stepper.ts';
 import { byDepth, chooseShare } from '../../../testing/depth.ts';
 import {
   createDraws,
   createRandomMachine,
   EVENTS,
   SHARES,
-} from '../../../testing/random-machines.ts';
-import { getVerdict, loadSource } from '../../../testing/user-protocol.ts';
-import { XStateClock } from '../../../testing/xstate-clock.ts';
+} from '../../../testing/authoring/random-machines.ts';
+import { getVerdict, loadSource } from '../../../testing/authoring/user-protocol.ts';
+import { XStateClock } from '../../../testing/authoring/xstate-clock.ts';
 
 /** All times are in microseconds. Messages take none. */
 const END = 400_000;

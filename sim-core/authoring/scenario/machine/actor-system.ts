@@ -5,11 +5,11 @@
 import type { AnyActorScope } from 'xstate';
 import { assert } from '../../../base/assert.ts';
 import { getItem } from '../../../base/checked.ts';
-import { getFields, getOwn, type Fields } from '../../../base/fields.ts';
+import { getFields, getOwn, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { formatShortData } from '../../../base/packed.ts';
-import type { PartInput } from '../../../kernel/part.ts';
-import type { Input, MachineState } from '../../../kernel/stepper.ts';
+import { formatShortData } from '../../../conventions/packed.ts';
+import type { PartInput } from '../../../kernel/parts/part.ts';
+import type { Input, MachineState } from '../../../kernel/parts/stepper.ts';
 import { nameChild, openParcel } from '../../program/machine.ts';
 import type { InvokeDeclaration, LocalAction } from '../../program/machine.ts';
 import type { MachineDeclaration, MachineResult } from '../../program/machine.ts';

@@ -3,10 +3,10 @@
  * they are kept: a step's effects wait until its macrostep has ended, a receiver that is not busy
  * handles an event at once, and a stop is an event in the mailbox.
  */
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { LITERAL } from '../../../base/packed.ts';
-import { readState, type Input, type MachineState } from '../../../kernel/stepper.ts';
+import { LITERAL } from '../../../conventions/packed.ts';
+import { readState, type Input, type MachineState } from '../../../kernel/parts/stepper.ts';
 import type { InvokeDeclaration, StateDeclaration } from '../../program/machine.ts';
 import type { Statechart } from './chart.ts';
 

@@ -1,7 +1,7 @@
 /** A machine whose request gets no reply. */
 import { expect, it } from 'vitest';
-import { loadMachine } from '../../../testing/user-machine.ts';
-import { getVerdict, replayLink, toLink } from '../../../testing/user-protocol.ts';
+import { loadMachine } from '../../../testing/authoring/user-machine.ts';
+import { getVerdict, replayLink, toLink } from '../../../testing/authoring/user-protocol.ts';
 
 const toMachine = (fields = '') => `{ initial: 'a',
   states: { a: { invoke: { src: 'get', onDone: 'b' }, ${fields} }, b: {} } }`;

@@ -1,5 +1,5 @@
 /** The requests for whose replies a machine waits, as a script waits in `me.call`. */
-import { getFields, getOwn } from '../../../base/fields.ts';
+import { getFields, getOwn } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { NodeView } from '../../../trace/event.ts';
 import type { RoleDeclaration } from '../../program/declaration.ts';

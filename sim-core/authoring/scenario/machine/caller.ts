@@ -1,7 +1,7 @@
 /** Calls of the functions of a node's actors: what each call gets, and what it changes. */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import type { Input } from '../../../kernel/stepper.ts';
+import type { Input } from '../../../kernel/parts/stepper.ts';
 import { EXACT_FIELD } from '../../program/fidelity.ts';
 import { LINKS_FIELD, SAVED_FIELD } from '../../program/machine.ts';
 import type { MachineDeclaration, MachineRequest, MachineResult } from '../../program/machine.ts';

@@ -1,10 +1,15 @@
 /** An XState machine with the states of a declared statechart, whose functions ask the program. */
 import { createMachine, enqueueActions, type AnyStateMachine, type AnyStateNode } from 'xstate';
 import { assert } from '../../../base/assert.ts';
-import { formatKey } from '../../../base/packed.ts';
-import type { Fields } from '../../../base/fields.ts';
+import { formatKey } from '../../../conventions/packed.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { listStates, readState, type Input, type MachineState } from '../../../kernel/stepper.ts';
+import {
+  listStates,
+  readState,
+  type Input,
+  type MachineState,
+} from '../../../kernel/parts/stepper.ts';
 import type { ChartDeclaration, FunctionDeclaration } from '../../program/machine.ts';
 import type { InvokeDeclaration, MachineResult } from '../../program/machine.ts';
 import type { StateDeclaration, TransitionDeclaration } from '../../program/machine.ts';

@@ -1,7 +1,7 @@
 /** The delayed events of a node's actors. Each has a timer, and waits here as data. */
-import { getFields, isObject, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import type { Input } from '../../../kernel/stepper.ts';
+import type { Input } from '../../../kernel/parts/stepper.ts';
 import type { LocalDelay } from '../../program/machine.ts';
 import type { Actor } from './actor.ts';
 import type { MachineStep } from './step.ts';

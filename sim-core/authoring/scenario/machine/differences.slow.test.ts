@@ -5,9 +5,9 @@
 import { describe, expect, test } from 'vitest';
 import * as xstate from 'xstate';
 import { packCode } from '../../../spec/protocol-code.ts';
-import { loadMachine, send, writeMachine } from '../../../testing/user-machine.ts';
-import { getVerdict, TestProtocol, unwrap } from '../../../testing/user-protocol.ts';
-import { XStateClock } from '../../../testing/xstate-clock.ts';
+import { loadMachine, send, writeMachine } from '../../../testing/authoring/user-machine.ts';
+import { getVerdict, TestProtocol, unwrap } from '../../../testing/authoring/user-protocol.ts';
+import { XStateClock } from '../../../testing/authoring/xstate-clock.ts';
 import { loadTrustedScenario } from '../../source/load-trusted.ts';
 
 const set = (value = 'true') => `x.assign({ is: ({ context, event, self, system }) => ${value} })`;

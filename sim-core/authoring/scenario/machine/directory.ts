@@ -1,5 +1,5 @@
 /** The actors of one node during one step, by reference and by `systemId`, and their limits. */
-import { isObject } from '../../../base/fields.ts';
+import { isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { SUCCESSOR } from '../../program/machine.ts';
 import type { Actor } from './actor.ts';

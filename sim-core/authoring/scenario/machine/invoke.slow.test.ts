@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { run } from '../../../run/run.ts';
-import { loadMachine, send, writeMachine } from '../../../testing/user-machine.ts';
-import { getVerdict, listEvents } from '../../../testing/user-protocol.ts';
+import { loadMachine, send, writeMachine } from '../../../testing/authoring/user-machine.ts';
+import { getVerdict, listEvents } from '../../../testing/authoring/user-protocol.ts';
 import { loadTrustedScenario } from '../../source/load-trusted.ts';
 
 const NEVER = `x.fromPromise(() => { throw new Error('the real call'); })`;

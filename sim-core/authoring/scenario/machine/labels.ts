@@ -2,10 +2,10 @@
  * The labels of the objects that a node's contexts and events share (`runtime/machine-sharing.ts`).
  * A call updates only the copies that it gets, so a change in place must concern no other holder.
  */
-import { getFields, isObject, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { isOwnKey } from '../../../base/packed.ts';
-import type { Input } from '../../../kernel/stepper.ts';
+import { isOwnKey } from '../../../conventions/packed.ts';
+import type { Input } from '../../../kernel/parts/stepper.ts';
 import { LINKS_FIELD, readLinks, type Link } from '../../program/machine.ts';
 
 export class Labels {

@@ -1,9 +1,9 @@
 /** A macrostep of one actor's machine, which XState computes, and the calls that it makes. */
 import type { AnyActorScope, ExecutableActionObject } from 'xstate';
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { LITERAL } from '../../../base/packed.ts';
-import { listStates, parseDelayId, type MachineState } from '../../../kernel/stepper.ts';
+import { LITERAL } from '../../../conventions/packed.ts';
+import { listStates, parseDelayId, type MachineState } from '../../../kernel/parts/stepper.ts';
 import type { Actor } from './actor.ts';
 import type { DelayedEvents } from './delayed.ts';
 import type { MachineResult } from '../../program/machine.ts';

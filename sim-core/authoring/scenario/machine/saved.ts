@@ -4,17 +4,17 @@
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../../../base/assert.ts';
-import { getFields, isObject, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/text/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
-import { isOwnKey } from '../../../base/packed.ts';
+import { isOwnKey } from '../../../conventions/packed.ts';
 import {
   listRacingStates,
   listStates,
   readHistory,
   readState,
   type MachineState,
-} from '../../../kernel/stepper.ts';
+} from '../../../kernel/parts/stepper.ts';
 import {
   KEYS_FIELD,
   LINKS_FIELD,

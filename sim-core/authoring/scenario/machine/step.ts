@@ -1,9 +1,9 @@
 /** One step of a machine's node: its calls of the program, and the effects that they request. */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { withLine } from '../../../base/result.ts';
-import type { Effect } from '../../../kernel/effects.ts';
-import type { Input } from '../../../kernel/stepper.ts';
+import type { Effect } from '../../../kernel/parts/effects.ts';
+import type { Input } from '../../../kernel/parts/stepper.ts';
 import type { RoleDeclaration } from '../../program/declaration.ts';
 import type { MachineRequest, MachineResult } from '../../program/machine.ts';
 import { failStep, GHOST_FIELD, type Build, type StepReply } from '../../program/program.ts';

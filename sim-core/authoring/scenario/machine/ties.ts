@@ -3,8 +3,8 @@
  * set, and the kernel in any order. A timer that fires therefore takes the earlier ones along.
  */
 import type { Json } from '../../../base/json.ts';
-import type { Effect } from '../../../kernel/effects.ts';
-import type { Input } from '../../../kernel/stepper.ts';
+import type { Effect } from '../../../kernel/parts/effects.ts';
+import type { Input } from '../../../kernel/parts/stepper.ts';
 
 export type Timer = { readonly name: string; readonly key: string; readonly fires: string };
 

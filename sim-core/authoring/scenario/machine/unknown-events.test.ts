@@ -1,7 +1,7 @@
 /** A machine ignores an event that none of its states names. */
 import { expect, it } from 'vitest';
-import { loadMachine, send } from '../../../testing/user-machine.ts';
-import { getVerdict, replayLink, toLink } from '../../../testing/user-protocol.ts';
+import { loadMachine, send } from '../../../testing/authoring/user-machine.ts';
+import { getVerdict, replayLink, toLink } from '../../../testing/authoring/user-protocol.ts';
 
 const MAILER = `{ initial: 'idle', states: { idle: { on: { PAID: 'sent' } }, sent: {} } }`;
 const SENT = `sim.atEnd('sent', () => m.state.matches('sent'));`;

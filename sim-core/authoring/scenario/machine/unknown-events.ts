@@ -1,5 +1,5 @@
 /** Events that no state of a machine names. XState ignores them, and the diagram says so. */
-import { nearest } from '../../../base/nearest.ts';
+import { nearest } from '../../../base/text/nearest.ts';
 import type { RoleDeclaration } from '../../program/declaration.ts';
 import { matchesType } from '../../program/machine.ts';
 

@@ -5,7 +5,7 @@
  *     seeds → the model checker → more seeds → runs with extreme draws → guided searches
  */
 import { mapInterim, type Computation } from '../../../base/computation.ts';
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import type { AnswerKey, Possibility } from '../../../lesson/question.ts';
 import type { Build } from '../../program/program.ts';
 import { askClaim } from '../ask-claim.ts';

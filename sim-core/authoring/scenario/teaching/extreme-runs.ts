@@ -3,15 +3,15 @@
  * and faults, but a rare delay, loss or crash is common in them. No seed gives such a run, so its
  * example is a list of steps.
  */
-import type { Choices } from '../../../base/choices.ts';
+import type { Choices } from '../../../base/random/choices.ts';
 import type { Computation } from '../../../base/computation.ts';
-import { keyedRng } from '../../../base/rng.ts';
-import { standardStepper } from '../../../kernel/stepper.ts';
+import { keyedRng } from '../../../base/random/rng.ts';
+import { standardStepper } from '../../../kernel/parts/stepper.ts';
 import type { Possibility } from '../../../lesson/question.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
-import { extractSteps } from '../../../run/extract-steps.ts';
+import { extractSteps } from '../../../run/steps/extract-steps.ts';
 import { runCluster } from '../../../run/run.ts';
-import { withSteps } from '../../../run/steps.ts';
+import { withSteps } from '../../../spec/steps.ts';
 import type { RunSpec } from '../../../spec/spec.ts';
 import { openTrace } from '../../../trace/trace.ts';
 import type { Build } from '../../program/program.ts';

@@ -2,11 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { finish } from '../../../base/computation.ts';
-import { findQuestion } from '../../../explore/outcome-rates.ts';
-import { runForDisplay } from '../../../run/display-run.ts';
+import { findQuestion } from '../../../explore/seeds/outcome-rates.ts';
+import { runForDisplay } from '../../../run/display/display-run.ts';
 import { run } from '../../../run/run.ts';
 import { toStudentsCopy } from '../../../teaching/students-copy.ts';
-import { loadBody, loadSource, toSource, unwrap } from '../../../testing/user-protocol.ts';
+import {
+  loadBody,
+  loadSource,
+  toSource,
+  unwrap,
+} from '../../../testing/authoring/user-protocol.ts';
 import { loadTrustedScenario } from '../../source/load-trusted.ts';
 
 /** One line, so that the lesson starts in line 2. */

@@ -1,5 +1,5 @@
 /** The names in a lesson's declarations. A name is known if any variant has it. */
-import type { Pattern } from '../../../kernel/pattern.ts';
+import type { Pattern } from '../../../kernel/events/pattern.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { suggestName, UsageError } from '../../program/errors.ts';
 import type { EventDeclaration } from '../../program/lesson.ts';

@@ -5,10 +5,10 @@
 import { getItem } from '../../../base/checked.ts';
 import type { Json } from '../../../base/json.ts';
 import { sum } from '../../../base/lists.ts';
-import { holds, type Claim, type Monitor } from '../../../checkers/claim.ts';
-import { isObserved, type ClaimMemory } from '../../../checkers/memory.ts';
-import type { StateTest } from '../../../checkers/predicate.ts';
-import { countRequiredMatches, isNextMatch, type Pattern } from '../../../kernel/pattern.ts';
+import { holds, type Claim, type Monitor } from '../../../checkers/claims/claim.ts';
+import { isObserved, type ClaimMemory } from '../../../checkers/claims/memory.ts';
+import type { StateTest } from '../../../checkers/claims/predicate.ts';
+import { countRequiredMatches, isNextMatch, type Pattern } from '../../../kernel/events/pattern.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { countOccurrences } from '../../program/fault-rounds.ts';

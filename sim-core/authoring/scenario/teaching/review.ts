@@ -1,11 +1,11 @@
 /** What `check` says about a lesson: which answers can happen, and what students would miss. */
 import { getItem } from '../../../base/checked.ts';
 import { finish } from '../../../base/computation.ts';
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import { describeLine } from '../../../base/source-line.ts';
 import { isClaimError, listBugClaims } from '../../../lesson/bug.ts';
 import type { AnswerRow, LessonReview } from '../../../lesson/check-row.ts';
-import { fillSentence } from '../../../lesson/fill-sentence.ts';
+import { fillSentence } from '../../../lesson/words/fill-sentence.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import type { Scenario } from '../../../lesson/scenario.ts';
 import { watchStory } from '../../../lesson/story.ts';

@@ -1,8 +1,8 @@
 /** Seeded runs of a build, with the outcomes of its question, up to a limit on their cost. */
 import { sum } from '../../../base/lists.ts';
-import { NO_ERRORS } from '../../../base/no-errors.ts';
+import { NO_ERRORS } from '../../../conventions/no-errors.ts';
 import { ok, ProblemError, type Result } from '../../../base/result.ts';
-import { standardStepper } from '../../../kernel/stepper.ts';
+import { standardStepper } from '../../../kernel/parts/stepper.ts';
 import { isBugHidden } from '../../../lesson/bug.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { recordRunHistory, type RunHistory } from '../../../lesson/run-history.ts';

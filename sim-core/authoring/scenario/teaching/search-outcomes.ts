@@ -3,18 +3,18 @@
  * counts only if it fits the declared times and faults, and has the outcome when it is repeated.
  */
 import type { Computation } from '../../../base/computation.ts';
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import { searchGuided } from '../../../explore/guided/search.ts';
-import type { FoundSteps } from '../../../explore/search-protocol.ts';
+import type { FoundSteps } from '../../../explore/exhaustive/search-protocol.ts';
 import { isModelCheckable } from '../../../explore/states/findings.ts';
-import { searchStates } from '../../../explore/states/search.ts';
+import { searchStates } from '../../../explore/exhaustive/search.ts';
 import type { Coverage } from '../../../lesson/coverage.ts';
 import type { Possibility } from '../../../lesson/question.ts';
 import type { MinimalModel } from '../../../lesson/scenario.ts';
 import type { TimingResult } from '../../../lesson/timed-run.ts';
 import type { SearchReport } from '../../../reports/search.ts';
-import { withSteps } from '../../../run/steps.ts';
-import { withTimedExample } from '../../../run/timed/example.ts';
+import { withSteps } from '../../../spec/steps.ts';
+import { withTimedExample } from '../../../run/steps/timed-example.ts';
 import { inLine } from '../../program/errors.ts';
 import type { Build } from '../../program/program.ts';
 import { createCluster, type LineTracer } from '../cluster.ts';

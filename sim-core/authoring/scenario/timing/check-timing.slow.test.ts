@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { toModelSpec } from '../../../explore/search-protocol.ts';
+import { toModelSpec } from '../../../explore/exhaustive/search-protocol.ts';
 import { runJob } from '../../../jobs/execute.ts';
 import type { Timing } from '../../../lesson/check-row.ts';
-import { findTiming } from '../../../run/example.ts';
+import { findTiming } from '../../../run/steps/example.ts';
 import {
   getVerdict,
   listEvents,
   loadBody,
   replayLink,
   unwrap,
-} from '../../../testing/user-protocol.ts';
+} from '../../../testing/authoring/user-protocol.ts';
 
 /** Checks the shortest counterexample of the claim `safe`. */
 function checkTiming(body: string, claim = 'safe'): Timing | null | undefined {

@@ -8,15 +8,15 @@
  */
 import { getItem } from '../../../base/checked.ts';
 import { canonical, type LooseJson } from '../../../base/json.ts';
-import type { Claim } from '../../../checkers/claim.ts';
-import type { Step } from '../../../kernel/interventions.ts';
+import type { Claim } from '../../../checkers/claims/claim.ts';
+import type { Step } from '../../../kernel/schedule/interventions.ts';
 import { isLiveSpec } from '../../../lesson/live.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
 import type { TimedRun, TimingResult } from '../../../lesson/timed-run.ts';
 import { restart } from '../../../network/faults.ts';
-import { extractSteps } from '../../../run/extract-steps.ts';
+import { extractSteps } from '../../../run/steps/extract-steps.ts';
 import { runCluster } from '../../../run/run.ts';
-import { findSteps, withSteps } from '../../../run/steps.ts';
+import { findSteps, withSteps } from '../../../spec/steps.ts';
 import { playTimed } from '../../../run/timed/play.ts';
 import type { RunSpec } from '../../../spec/spec.ts';
 import { openTrace } from '../../../trace/trace.ts';

@@ -3,12 +3,12 @@
  * kernel then runs the code with them, so clock readings, overdue timers and faults are all real.
  * The solver leaves pauses, partitions and clock errors open, so several runs try those.
  */
-import { keyedRng } from '../../../base/rng.ts';
+import { keyedRng } from '../../../base/random/rng.ts';
 import { sum } from '../../../base/lists.ts';
-import type { Claim, Verdict } from '../../../checkers/claim.ts';
-import { nameDraw } from '../../../kernel/chosen-draws.ts';
-import { DRAWN, type Request } from '../../../kernel/effects.ts';
-import { standardStepper, type Stepper, type StepResult } from '../../../kernel/stepper.ts';
+import type { Claim, Verdict } from '../../../checkers/claims/claim.ts';
+import { nameDraw } from '../../../kernel/schedule/chosen-draws.ts';
+import { DRAWN, type Request } from '../../../kernel/parts/effects.ts';
+import { standardStepper, type Stepper, type StepResult } from '../../../kernel/parts/stepper.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
 import type { TimedRun } from '../../../lesson/timed-run.ts';
 import { findLastEvent, MAX_DRAW, playTimed, toDraw, toTimedRun } from '../../../run/timed/play.ts';

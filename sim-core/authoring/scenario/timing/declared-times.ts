@@ -1,5 +1,5 @@
 /** The declared ranges of a protocol's waits, for a search that keeps them. */
-import { exactly, type Range } from '../../../base/integers.ts';
+import { exactly, type Range } from '../../../base/random/integers.ts';
 import { sum } from '../../../base/lists.ts';
 import type { DeclaredTimes } from '../../../lesson/derived-model.ts';
 import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';

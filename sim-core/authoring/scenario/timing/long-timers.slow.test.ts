@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest';
 import { runJob } from '../../../jobs/execute.ts';
-import { expireByTimers, grantUntilTimer } from '../../../testing/leases.ts';
-import { getVerdict, loadBody, replayLink, toLink } from '../../../testing/user-protocol.ts';
+import { expireByTimers, grantUntilTimer } from '../../../testing/authoring/leases.ts';
+import {
+  getVerdict,
+  loadBody,
+  replayLink,
+  toLink,
+} from '../../../testing/authoring/user-protocol.ts';
 
 const withLongTimer = (body, timer) => `${body}\n sim.explore({ longTimers: ['${timer}'] });`;
 

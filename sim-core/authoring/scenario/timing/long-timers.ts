@@ -7,11 +7,11 @@
  * chance, so those are no error, and a proof must then pass a search of timed runs.
  */
 import { err, ok, type Result } from '../../../base/result.ts';
-import { keyedRng } from '../../../base/rng.ts';
+import { keyedRng } from '../../../base/random/rng.ts';
 import { locateLine } from '../../../base/source-line.ts';
 import { formatTime, type Micros } from '../../../base/time.ts';
-import { formatTimer } from '../../../base/timer-names.ts';
-import { standardStepper, type Stepper } from '../../../kernel/stepper.ts';
+import { formatTimer } from '../../../conventions/timer-names.ts';
+import { standardStepper, type Stepper } from '../../../kernel/parts/stepper.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
 import type { TimedRun } from '../../../lesson/timed-run.ts';
 import { MAX_DRAW, playTimed, toTimedRun, type DrawChooser } from '../../../run/timed/play.ts';

@@ -1,9 +1,9 @@
 /** The long timers of one timed run that fire while another wait is not over. */
 import { getItem } from '../../../base/checked.ts';
-import { getFields } from '../../../base/fields.ts';
-import { exactly, type Range } from '../../../base/integers.ts';
+import { getFields } from '../../../base/text/fields.ts';
+import { exactly, type Range } from '../../../base/random/integers.ts';
 import type { Micros } from '../../../base/time.ts';
-import { getMessageKey } from '../../../run/event-choice.ts';
+import { getMessageKey } from '../../../run/steps/event-choice.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { findLatency, toTrueTime, type Declared } from './rules.ts';

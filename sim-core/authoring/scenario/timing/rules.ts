@@ -1,8 +1,8 @@
 /** The declared times of messages, timers and writes, as rules about the moments of a timeline. */
-import type { Range } from '../../../base/integers.ts';
+import type { Range } from '../../../base/random/integers.ts';
 import { sum } from '../../../base/lists.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { Step } from '../../../kernel/interventions.ts';
+import type { Step } from '../../../kernel/schedule/interventions.ts';
 import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';
 import { DEFAULT_LATENCY, getLinkSettings } from '../network.ts';
 import type { Bound, Moment, Rule } from './solve.ts';

@@ -1,8 +1,8 @@
 /** The random draws that give a timed run the times of a solved timeline. */
 import { getItem } from '../../../base/checked.ts';
-import type { Range } from '../../../base/integers.ts';
+import type { Range } from '../../../base/random/integers.ts';
 import type { Micros } from '../../../base/time.ts';
-import { nameDraw } from '../../../kernel/chosen-draws.ts';
+import { nameDraw } from '../../../kernel/schedule/chosen-draws.ts';
 import { messageRngKey } from '../../../network/delivery-outcome.ts';
 import { crash, restart } from '../../../network/faults.ts';
 import { MAX_DRAW, toDraw } from '../../../run/timed/play.ts';

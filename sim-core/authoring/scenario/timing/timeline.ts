@@ -2,11 +2,11 @@
  * The timeline of a step-driven run: what takes time in it, and which steps must keep their order.
  * It has no times. Step n has the moment n + 1, and the end of the run has the moment after those.
  */
-import { getFields } from '../../../base/fields.ts';
-import type { TakenStep } from '../../../kernel/world.ts';
+import { getFields } from '../../../base/text/fields.ts';
+import type { TakenStep } from '../../../kernel/world/world.ts';
 import { messageRngKey } from '../../../network/delivery-outcome.ts';
-import { getMessageKey } from '../../../run/event-choice.ts';
-import { isStart } from '../../../run/steps.ts';
+import { getMessageKey } from '../../../run/steps/event-choice.ts';
+import { isStart } from '../../../spec/steps.ts';
 import { readCrash, type TraceEvent } from '../../../trace/event.ts';
 import type { Moment } from './solve.ts';
 import type { TimerSetting } from './timer-settings.ts';

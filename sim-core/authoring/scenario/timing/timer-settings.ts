@@ -1,5 +1,5 @@
 /** The ranges and source lines that a protocol's code gives for its timers. */
-import type { Range } from '../../../base/integers.ts';
+import type { Range } from '../../../base/random/integers.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { StepReply } from '../../program/program.ts';
 import type { LineTracer } from '../cluster.ts';

@@ -1,7 +1,7 @@
 /** The sentences that compare a counterexample with the declared timing. */
-import { formatTimer } from '../../../base/timer-names.ts';
+import { formatTimer } from '../../../conventions/timer-names.ts';
 import { describeLine, locateLine } from '../../../base/source-line.ts';
-import type { Range } from '../../../base/integers.ts';
+import type { Range } from '../../../base/random/integers.ts';
 import { sum } from '../../../base/lists.ts';
 import { formatTime, type Micros } from '../../../base/time.ts';
 import type { TimingConflict } from '../../../lesson/timed-run.ts';

@@ -1,6 +1,6 @@
 /** Arithmetic on courses, and the rule for when a test has settled. */
 import type { AnyNode } from 'acorn';
-import type { Crossing, Observations } from '../../../base/courses.ts';
+import type { Crossing, Observations } from '../../../conventions/courses.ts';
 import { getOrAdd } from '../../../base/get-or-add.ts';
 import { Odds, raise } from './odds.ts';
 import { createRange, isUnbounded, listOwn, moves, OPAQUE, UNKNOWN } from './value.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toSource, unwrap } from '../../../testing/user-protocol.ts';
+import { toSource, unwrap } from '../../../testing/authoring/user-protocol.ts';
 import { loadTrustedProgram } from '../load-trusted.ts';
 import { withSettlingTest } from './read-code.ts';
 

@@ -5,8 +5,8 @@
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { getOrAdd } from '../../../base/get-or-add.ts';
-import type { LimitEffect, Observations, TestReport } from '../../../base/courses.ts';
-import { NO_ERRORS } from '../../../base/no-errors.ts';
+import type { LimitEffect, Observations, TestReport } from '../../../conventions/courses.ts';
+import { NO_ERRORS } from '../../../conventions/no-errors.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { listChildren } from '../tree.ts';
 import { Arithmetic } from './arithmetic.ts';

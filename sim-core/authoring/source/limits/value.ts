@@ -1,6 +1,6 @@
 /** What an expression may be in the second half of a run, and the cells that collect it. */
 import type { AnyNode } from 'acorn';
-import { ERRATIC, type Course } from '../../../base/courses.ts';
+import { ERRATIC, type Course } from '../../../conventions/courses.ts';
 import type { Scope } from './scope.ts';
 
 export interface Amount extends Course {

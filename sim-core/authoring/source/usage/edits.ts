@@ -5,7 +5,7 @@
 import type { AnyNode } from 'acorn';
 import * as z from 'zod/mini';
 import { hashText } from '../../../base/hash.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { MAIN, type Carried } from '../../../spec/protocol-source.ts';
 import { UsageError } from '../../program/errors.ts';
 import { describeUncarried } from '../../runtime/packages.ts';

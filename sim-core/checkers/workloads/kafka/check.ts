@@ -9,7 +9,7 @@
  * The cost is O(n log n) in the number of sent and polled messages.
  */
 import { isList, toIdentity } from '../../models/model.ts';
-import { countLarge } from '../../../base/format.ts';
+import { countLarge } from '../../../base/text/format.ts';
 import { canonical } from '../../../base/json.ts';
 import { formatValue } from '../../models/format-value.ts';
 import { conclude, formatJson, isOk, UNCOVERED, Violations } from '../results.ts';

@@ -4,9 +4,9 @@
  * offset or the latest. An omitted key, 0 and -1 also stand for no commit.
  */
 import { getItem } from '../../../base/checked.ts';
-import { getFields } from '../../../base/fields.ts';
+import { getFields } from '../../../base/text/fields.ts';
 import { bisect } from '../../../base/lists.ts';
-import { groupBy } from '../../linearizability-parts.ts';
+import { groupBy } from '../../linearizability/linearizability-parts.ts';
 import { formatValue } from '../../models/format-value.ts';
 import { isOk } from '../results.ts';
 import type { WorkloadOperation } from '../workload.ts';

@@ -4,7 +4,7 @@
  */
 import { toIdentity } from '../../models/model.ts';
 import { getItem } from '../../../base/checked.ts';
-import { sortGraph } from '../../sort-graph.ts';
+import { sortGraph } from '../../histories/sort-graph.ts';
 import type { LogHistory, LogViolations } from './logs.ts';
 
 export function checkCycles({ logs, batches, sends }: LogHistory, violations: LogViolations): void {

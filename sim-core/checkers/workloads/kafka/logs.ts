@@ -1,6 +1,6 @@
 /** The log of each key, as successful sends and polls show it, and the contradictions within it. */
 import { toIdentity } from '../../models/model.ts';
-import { getFields } from '../../../base/fields.ts';
+import { getFields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { bisect } from '../../../base/lists.ts';
 import { formatValue } from '../../models/format-value.ts';

@@ -7,7 +7,7 @@
  *     ["poll"]                  ["poll", {key: [[offset, value], …]}]
  */
 import { isList, toIdentity } from '../../models/model.ts';
-import { getFields, isObject } from '../../../base/fields.ts';
+import { getFields, isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { isOk } from '../results.ts';
 import type { WorkloadOperation } from '../workload.ts';

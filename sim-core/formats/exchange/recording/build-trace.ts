@@ -4,8 +4,8 @@ import { packAnnotations, type Schedule } from '../../../trace/annotation-column
 import type { Annotation, Annotations } from '../../../trace/annotations.ts';
 import type { NodeInfo, TraceData } from '../../../trace/columns.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { recordTrace, type TraceRecorder } from '../../../trace/record.ts';
-import type { Fields } from '../../../base/fields.ts';
+import { recordTrace, type TraceRecorder } from '../../../trace/recorder/record.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Log } from './log.ts';
 import { NodeStates } from './node-states.ts';
 import { completeEvent, type EventPosition } from './complete-event.ts';

@@ -1,8 +1,8 @@
 /** Validation of an external object against a shape. */
 import type { Json } from '../../../base/json.ts';
-import { nearest, suggest } from '../../../base/nearest.ts';
-import { quoted } from '../../../base/quoted.ts';
-import { getOwn, isObject, type Fields } from '../../../base/fields.ts';
+import { nearest, suggest } from '../../../base/text/nearest.ts';
+import { quoted } from '../../../base/text/quoted.ts';
+import { getOwn, isObject, type Fields } from '../../../base/text/fields.ts';
 import { COUNT } from './kinds.ts';
 import type { Shape } from './shapes.ts';
 

@@ -14,7 +14,7 @@
 import { formatTime, type Micros } from '../../../base/time.ts';
 import { formatLocation } from '../../../trace/locations.ts';
 import type { Log } from './log.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 
 export function correctClockSkew({ events, causes, times }: Log, notices: Notices): void {
   const nodes = events.map(({ node }) => String(node ?? ''));

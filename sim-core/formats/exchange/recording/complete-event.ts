@@ -2,7 +2,7 @@
 import { canonical, type Json } from '../../../base/json.ts';
 import type { Instant } from '../../../base/time.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Defaults, InheritedFields } from './defaults.ts';
 
 /** An event's position in the ordered trace. */

@@ -1,6 +1,6 @@
 /** A verdict's cycle of transactions: in files, after renumbering, and in the Mermaid export. */
 import { expect, test } from 'vitest';
-import { buildRecordingFile, openRecording } from '../../../testing/recording-file.ts';
+import { buildRecordingFile, openRecording } from '../../../testing/histories/recording-file.ts';
 import { writeMermaid } from '../../exports/mermaid/write.ts';
 import { renumberVerdict } from '../../imports/renumber.ts';
 import { writeRecording } from './write.ts';

@@ -4,7 +4,7 @@ import {
   buildRecordingFile,
   openRecording,
   type JsonFields,
-} from '../../../testing/recording-file.ts';
+} from '../../../testing/histories/recording-file.ts';
 import { readRecording } from './read.ts';
 import { MAX_RECORDING_BYTES } from './recording.ts';
 

@@ -5,7 +5,7 @@
 import type { Json } from '../../../base/json.ts';
 import { fault } from '../../../spec/fault-schema.ts';
 import type { EventKind } from '../../../trace/event.ts';
-import { coerceInteger, isObject, type Fields } from '../../../base/fields.ts';
+import { coerceInteger, isObject, type Fields } from '../../../base/text/fields.ts';
 import { FAULT_EVENTS } from '../../../trace/faults/descriptors.ts';
 import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
 import { integerToText } from '../event-file.ts';

@@ -1,7 +1,7 @@
 /** Recorded verdicts keep enough lesson data to be shown as the lesson would show them. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
-import { classifyConflict } from '../../../checkers/claim.ts';
+import { classifyConflict } from '../../../checkers/claims/claim.ts';
 import { isObservation } from '../../../lesson/observation.ts';
 import { buildCluster, runCluster } from '../../../run/run.ts';
 import { toRecording } from './from-run.ts';

@@ -1,6 +1,6 @@
 /** Conversion of a lesson's run to a recording. Only the lesson data needed for display is kept. */
-import type { Verdict } from '../../../checkers/claim.ts';
-import type { Measurement } from '../../../checkers/measure.ts';
+import type { Verdict } from '../../../checkers/claims/claim.ts';
+import type { Measurement } from '../../../checkers/claims/measure.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { isObservation } from '../../../lesson/observation.ts';
 import type { LinkKind } from '../../../spec/spec.ts';

@@ -5,7 +5,7 @@ import {
   buildRecordingFile,
   openRecording,
   type JsonFields,
-} from '../../../testing/recording-file.ts';
+} from '../../../testing/histories/recording-file.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { openTrace } from '../../../trace/trace.ts';
 import { readRecording } from './read.ts';

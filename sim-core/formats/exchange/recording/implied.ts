@@ -4,11 +4,11 @@
  *     m1 is sent and never mentioned again            it was lost, at the time it was due
  *     m1 is received twice                            the network duplicated it
  */
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { compareEvents, type Log } from './log.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 
 /** @param ends end time of the log; messages sent shortly before may still be in flight */
 export function addImplied(log: Log, ends: Micros, notices: Notices): void {

@@ -3,7 +3,7 @@
  * and a JSON Schema for other programs. `docs/recording.schema.json` is generated from them.
  */
 import type { Json } from '../../../base/json.ts';
-import { isObject } from '../../../base/fields.ts';
+import { isObject } from '../../../base/text/fields.ts';
 import { integerToText } from '../event-file.ts';
 import { parseTimestamp, TIMESTAMP_DESCRIPTION } from '../timestamp.ts';
 

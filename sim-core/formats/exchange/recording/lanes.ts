@@ -1,14 +1,14 @@
 /** Nodes of a recording, taken from the file's `nodes` list or else from its events. */
-import { suggest } from '../../../base/nearest.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { suggest } from '../../../base/text/nearest.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
 import type { Json } from '../../../base/json.ts';
 import type { NodeInfo } from '../../../trace/columns.ts';
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { refuseEvent, type FindLine } from '../event-position.ts';
 import { checkShape, describeWrongKind, type OnUnknownField } from './check.ts';
 import { normalize } from './normalize.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 import { MAX_NODES } from './recording.ts';
 import { LANE } from './shapes.ts';
 

@@ -1,7 +1,7 @@
 /** Recordings at the size limit. `npm run bench -- checkers` measures the time to read one. */
 import { expect, it } from 'vitest';
-import { largeRecording, openRecording } from '../../../testing/recording-file.ts';
-import { buildTrace } from '../../../testing/scripted-trace.ts';
+import { largeRecording, openRecording } from '../../../testing/histories/recording-file.ts';
+import { buildTrace } from '../../../testing/events/scripted-trace.ts';
 import { MAX_RECORDING_BYTES } from './recording.ts';
 import { writeRecording } from './write.ts';
 

@@ -2,14 +2,14 @@
  * Event log: a file's events in any order, each linked to its cause by id. Implied events are
  * appended at the end.
  */
-import { count } from '../../../base/format.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { count } from '../../../base/text/format.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import type { EventKind } from '../../../trace/event.ts';
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { refuseEvent, type FindLine } from '../event-position.ts';
 import { isMessageEvent } from './defaults.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 
 export interface Log {
   /** Number of events that came from the file. They come first. */

@@ -6,11 +6,11 @@ import {
   buildRecordingFile,
   openRecording,
   type JsonFields,
-} from '../../../testing/recording-file.ts';
+} from '../../../testing/histories/recording-file.ts';
 import { lightCone } from '../../../trace/causality.ts';
 import { computeSpans } from '../../../trace/spans.ts';
 import { openTrace } from '../../../trace/trace.ts';
-import { transcript } from '../../../trace/transcript.ts';
+import { transcript } from '../../../trace/words/transcript.ts';
 import { writeRecording } from './write.ts';
 
 describe('a message', () => {

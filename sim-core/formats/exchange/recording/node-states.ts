@@ -1,8 +1,8 @@
 /** Node states, reconstructed from the state changes in a recording's events. */
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
-import type { TraceRecorder } from '../../../trace/record.ts';
-import type { Fields } from '../../../base/fields.ts';
+import { quoted } from '../../../base/text/quoted.ts';
+import type { TraceRecorder } from '../../../trace/recorder/record.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { MAX_PARTS, MAX_VARIABLES } from './recording.ts';
 
 /** A node's state in the form that a trace recorder accepts. */

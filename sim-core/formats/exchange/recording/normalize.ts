@@ -2,7 +2,7 @@
  * Alternative spellings in a recording, converted before validation: null for an absent field, a
  * number as text, and an integer where a name is expected. Values such as `data` stay unchanged.
  */
-import { getOwn, coerceInteger, isObject, type Fields } from '../../../base/fields.ts';
+import { getOwn, coerceInteger, isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { EventKind } from '../../../trace/event.ts';
 import { normalizeFault } from './faults.ts';

@@ -5,9 +5,9 @@
  * Ordering of Events in a Distributed System", 1978, the rules for physical clocks).
  */
 import { Heap } from '../../../base/heap.ts';
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import { compareEvents, type Log } from './log.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 
 /** The ordered events or, if no order exists, an event on a causal cycle. */
 export type Order = { readonly order: ArrayLike<number> } | { readonly circular: number };

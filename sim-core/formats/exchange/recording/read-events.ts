@@ -1,16 +1,16 @@
 /** Validation of a recording's events against the shape of their kind. */
 import type { Json } from '../../../base/json.ts';
-import { nearest, suggest } from '../../../base/nearest.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { nearest, suggest } from '../../../base/text/nearest.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { EVENT_KINDS, type EventKind } from '../../../trace/event.ts';
-import { getOwn, isObject, type Fields } from '../../../base/fields.ts';
+import { getOwn, isObject, type Fields } from '../../../base/text/fields.ts';
 import { describePosition, refuseEvent, type FindLine } from '../event-position.ts';
 import { checkShape, describeWrongKind, type OnUnknownField, type Problem } from './check.ts';
 import { checkFault } from './faults.ts';
 import type { Kind } from './kinds.ts';
 import { normalizeEvents } from './normalize.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 import { EVENTS, FACTS, PART_STATE } from './shapes.ts';
 
 export function checkEvents(

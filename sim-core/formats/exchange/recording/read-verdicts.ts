@@ -1,12 +1,12 @@
 /** Parsing of a recording's verdicts. Witness ids are resolved to event indices. */
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
-import type { CycleEdge, Evidence, EvidenceOrder } from '../../../checkers/evidence.ts';
-import type { Fields } from '../../../base/fields.ts';
+import type { CycleEdge, Evidence, EvidenceOrder } from '../../../checkers/claims/evidence.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { checkShape, pickValid, type Problem } from './check.ts';
 import { normalize } from './normalize.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 import type { RecordedVerdict } from './recording.ts';
 import { CYCLE_EDGE, EVIDENCE, ORDER, ORDER_STEP, STUCK, VERDICT, type Shape } from './shapes.ts';
 

@@ -5,13 +5,13 @@
  *     text ─▶ validated events ─▶ log: causes, clocks, implied events ─▶ total order ─▶ trace
  */
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
 import { MAX_RUN_TIME, formatTime, type Micros } from '../../../base/time.ts';
-import type { Measurement } from '../../../checkers/measure.ts';
+import type { Measurement } from '../../../checkers/claims/measure.ts';
 import type { LinkKind } from '../../../spec/spec.ts';
 import type { NodeInfo } from '../../../trace/columns.ts';
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { isObject, type Fields } from '../../../base/text/fields.ts';
 import { readEventFile, type FileLayout } from '../event-file.ts';
 import { refuseEvent, type FindLine } from '../event-position.ts';
 import { checkShape, pickValid } from './check.ts';
@@ -20,7 +20,7 @@ import { addImplied } from './implied.ts';
 import { readLanes } from './lanes.ts';
 import { openLog, type Log } from './log.ts';
 import { normalize, normalizeHeader } from './normalize.ts';
-import { Notices } from './notices.ts';
+import { Notices } from '../notices.ts';
 import { orderEvents } from './order.ts';
 import { readAnnotations, type AnnotationHeader } from './read-annotations.ts';
 import { checkEvents } from './read-events.ts';

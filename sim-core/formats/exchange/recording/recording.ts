@@ -2,9 +2,9 @@
  * Recording: the displayable content of a run from any source, without a lesson, variant or seed.
  * `docs/reference/recording-format.md` describes the file format.
  */
-import type { ConflictOutcome, Verdict } from '../../../checkers/claim.ts';
-import type { CycleEdge } from '../../../checkers/evidence.ts';
-import type { Measurement } from '../../../checkers/measure.ts';
+import type { ConflictOutcome, Verdict } from '../../../checkers/claims/claim.ts';
+import type { CycleEdge } from '../../../checkers/claims/evidence.ts';
+import type { Measurement } from '../../../checkers/claims/measure.ts';
 import type { LinkKind } from '../../../spec/spec.ts';
 import type { TraceData } from '../../../trace/columns.ts';
 

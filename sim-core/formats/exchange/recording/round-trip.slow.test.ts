@@ -12,7 +12,7 @@ import { chooseLessons } from '../../../testing/depth.ts';
 import { lightCone } from '../../../trace/causality.ts';
 import { computeSpans } from '../../../trace/spans.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
-import { transcript } from '../../../trace/transcript.ts';
+import { transcript } from '../../../trace/words/transcript.ts';
 import { toRecording } from './from-run.ts';
 import { readRecording } from './read.ts';
 import type { Recording } from './recording.ts';

@@ -11,10 +11,10 @@ import { describe, expect, it, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
 import type { Json } from '../../../base/json.ts';
 import { formatTime } from '../../../base/time.ts';
-import { buildRecordingFile, openRecording } from '../../../testing/recording-file.ts';
+import { buildRecordingFile, openRecording } from '../../../testing/histories/recording-file.ts';
 import { openTrace } from '../../../trace/trace.ts';
 import type { EventKind } from '../../../trace/event.ts';
-import { MAX_DEPTH } from '../../../base/json-text.ts';
+import { MAX_DEPTH } from '../../../base/text/json-text.ts';
 import type { Kind } from './kinds.ts';
 import { readRecording } from './read.ts';
 import {

@@ -1,6 +1,6 @@
 /** Shapes of the objects in a recording: their fields, and which fields are required. */
-import { VERDICT_CODES } from '../../../checkers/claim.ts';
-import type { FactFields } from '../../../checkers/stated.ts';
+import { VERDICT_CODES } from '../../../checkers/claims/claim.ts';
+import type { FactFields } from '../../../checkers/claims/stated.ts';
 import { CONTENTS, SPAN_KINDS } from '../../../trace/annotations.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../../trace/event.ts';
 import { FAULT_EVENTS, type ByOtherKind } from '../../../trace/faults/descriptors.ts';

@@ -2,14 +2,14 @@
  * Conversion of a recording's times to the whole microseconds of a trace. The rounding remainder
  * orders events within one microsecond, so rounding never changes their order.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
 import type { Micros } from '../../../base/time.ts';
 import { refuseEvent, type FindLine } from '../event-position.ts';
 import { parseTimestamp, TICKS_PER_UNIT, type Timestamp } from '../timestamp.ts';
-import type { Notices } from './notices.ts';
+import type { Notices } from '../notices.ts';
 import type { TimeUnit } from './recording.ts';
 
 /** The fields of a recording's header that concern time. */

@@ -4,14 +4,14 @@
  */
 import { canonical, type Json } from '../../../base/json.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
-import { utf8Length } from '../../../base/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8.ts';
 import { readAnnotation } from '../../../trace/annotation-columns.ts';
 import { getContent, hasLogicalTime, STEP } from '../../../trace/annotations.ts';
 import { getEndMargin, type NodeInfo } from '../../../trace/columns.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { computeSpans } from '../../../trace/spans.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { formatObject, type Field } from './json-fields.ts';
 import { FORMAT, MAX_DURATION, MAX_RECORDING_BYTES, VERSION, type Recording } from './recording.ts';
 import { EVENTS, MEASURED, VERDICT, type Shape } from './shapes.ts';

@@ -1,5 +1,5 @@
 /** Translation of operations to Jepsen's calls, which have a function and one value. */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { Operation } from '../../../trace/spans.ts';
 

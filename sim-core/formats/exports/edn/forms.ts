@@ -3,7 +3,7 @@
  * from a vector, and an integer key from a text. No form has a control character, because an export
  * is often printed in a terminal.
  */
-import { isObject } from '../../../base/fields.ts';
+import { isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { convertAtom, toText, unescape } from '../../imports/edn/atoms.ts';
 import { CLOSERS, isTag, TOKEN } from '../../imports/edn/tokens.ts';

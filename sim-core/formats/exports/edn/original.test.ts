@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toInputFile } from '../../imports/given.ts';
-import { openFiles } from '../../imports/open.ts';
-import { exportRecording } from '../export.ts';
+import { openFiles } from '../../open/open.ts';
+import { exportRecording } from '../../export.ts';
 
 const convert = (text, options = {}) =>
   openFiles([toInputFile('file', Buffer.from(text))]).value.convert(options).value;

@@ -2,13 +2,13 @@
  * Export of an imported Jepsen history. The diagram holds values as JSON, which has lost their
  * form, so the export copies the entries from the file's text. Every field is kept.
  */
-import { getFields } from '../../../base/fields.ts';
+import { getFields } from '../../../base/text/fields.ts';
 import { isList } from '../../../checkers/models/model.ts';
 import { getItem } from '../../../base/checked.ts';
 import type { Json } from '../../../base/json.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { toText } from '../../imports/edn/atoms.ts';
-import type { Entry } from '../../imports/history/entries.ts';
+import type { Entry } from '../../imports/entries.ts';
 import { findKeySource, type KeySource } from '../../imports/history/keys.ts';
 import { cutValueText } from '../../imports/history/lines.ts';
 import { isPair, pairEntries } from '../../imports/history/operations.ts';

@@ -3,7 +3,7 @@
  * must get the same outcome, and a verdict that lacked evidence must still lack it.
  */
 import { err, ok, type Result } from '../../../base/result.ts';
-import type { Judgement } from '../../../checkers/claim.ts';
+import type { Judgement } from '../../../checkers/claims/claim.ts';
 import type { Checkable } from '../../imports/checkable.ts';
 import { check, decide } from '../../imports/history/decide.ts';
 import { readHistory } from '../../imports/history/read.ts';

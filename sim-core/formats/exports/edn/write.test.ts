@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toInputFile } from '../../imports/given.ts';
-import { openFiles } from '../../imports/open.ts';
-import { buildRecordingFile, openRecording } from '../../../testing/recording-file.ts';
+import { openFiles } from '../../open/open.ts';
+import { buildRecordingFile, openRecording } from '../../../testing/histories/recording-file.ts';
 import { EVENT_KINDS } from '../../../trace/event.ts';
 import { writeEdn } from './write.ts';
 

@@ -6,8 +6,8 @@
  */
 import type { Json } from '../../../base/json.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import { adviseAssuming } from '../../../checkers/assumptions.ts';
-import type { HistoryModel, Judgement } from '../../../checkers/claim.ts';
+import { adviseAssuming } from '../../../checkers/claims/assumptions.ts';
+import type { HistoryModel, Judgement } from '../../../checkers/claims/claim.ts';
 import { appliesToObjects } from '../../../checkers/consistency.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
 import { DEFAULT_LEVEL, LEVELS } from '../../../checkers/transactions/levels.ts';

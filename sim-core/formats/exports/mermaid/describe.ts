@@ -1,12 +1,12 @@
 /** Descriptions of events as the arrows and notes of a sequence diagram, before escaping. */
-import { getFields, isObject } from '../../../base/fields.ts';
+import { getFields, isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { formatShortData, formatWithFields } from '../../../base/packed.ts';
+import { formatShortData, formatWithFields } from '../../../conventions/packed.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Partition } from '../../../network/partitions.ts';
 import { readAnnotation } from '../../../trace/annotation-columns.ts';
 import { getContent } from '../../../trace/annotations.ts';
-import { describeWithoutTime } from '../../../trace/describe-event.ts';
+import { describeWithoutTime } from '../../../trace/words/describe-event.ts';
 import { FAULT_EVENTS } from '../../../trace/faults/descriptors.ts';
 import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
 import type { Operation } from '../../../trace/spans.ts';

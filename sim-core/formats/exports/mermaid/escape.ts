@@ -2,7 +2,7 @@
  * Escaping for Mermaid, which has no quoted strings. Every character that is not known to be inert
  * becomes an entity code, such as `#59;`, which Mermaid decodes only after parsing and layout.
  */
-import { printable } from '../../../base/quoted.ts';
+import { printable } from '../../../base/text/quoted.ts';
 
 /**
  * Mermaid uses ° and ¶ to mark entity codes internally. A colon is syntax after `wrap`, and in

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseMermaid, toShownText } from '../../../testing/mermaid.ts';
-import { buildRecordingFile, openRecording } from '../../../testing/recording-file.ts';
+import { buildRecordingFile, openRecording } from '../../../testing/histories/recording-file.ts';
 import { toInputFile } from '../../imports/given.ts';
-import { openFiles } from '../../imports/open.ts';
+import { openFiles } from '../../open/open.ts';
 import { findFailure, writeMermaid } from './write.ts';
 
 const open = (events, head = {}) => openRecording(buildRecordingFile(events, head));

@@ -2,9 +2,9 @@
  * Mermaid export: a sequence diagram of a verdict's witness or of a view. Mermaid cannot draw
  * crossing messages, so messages are listed by arrival, and an overtaken one is marked.
  */
-import { count, formatList, omitHeadline } from '../../../base/format.ts';
+import { count, formatList, omitHeadline } from '../../../base/text/format.ts';
 import { formatTime } from '../../../base/time.ts';
-import type { CycleEdge } from '../../../checkers/evidence.ts';
+import type { CycleEdge } from '../../../checkers/claims/evidence.ts';
 import type { RecordedVerdict, Recording } from '../../exchange/recording/recording.ts';
 import { getContent, hasLogicalTime, toStep } from '../../../trace/annotations.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';

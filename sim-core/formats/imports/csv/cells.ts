@@ -1,6 +1,6 @@
 /** The value of a cell: a number, nil, a boolean, a collection in EDN or JSON, or else text. */
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { isTooDeep, readEdnPrefix, TOO_DEEP } from '../edn/read.ts';
 import { readNumber, type DecimalMark } from './numbers.ts';

@@ -2,8 +2,8 @@
  * Full-width characters in a CSV history, which an input method types unasked. A number, a keyword
  * or a collection reads as it looks. Any other cell is the user's text, and stays as it is.
  */
-import { hasFullWidth, toHalfWidth } from '../../../base/characters.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { hasFullWidth, toHalfWidth } from '../../../base/text/characters.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, withLine, type Result } from '../../../base/result.ts';
 import type { Row } from './table.ts';
 

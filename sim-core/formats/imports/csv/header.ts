@@ -1,5 +1,5 @@
 /** The header row of a history in CSV. It decides the separator, and title lines may precede it. */
-import { toHalfWidth } from '../../../base/characters.ts';
+import { toHalfWidth } from '../../../base/text/characters.ts';
 import { FULL_WIDTH_SEPARATORS } from './full-width.ts';
 import { readDirective, SEPARATORS } from './separators.ts';
 

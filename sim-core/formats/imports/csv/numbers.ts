@@ -3,7 +3,7 @@
  * readings, so the file's other numbers must show its decimal mark.
  */
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { convertAtom } from '../edn/atoms.ts';
 

@@ -1,11 +1,11 @@
 /** Histories in CSV, as spreadsheets and programs save them. */
 import { gzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { exportRecording } from '../../exports/export.ts';
-import { detectFile } from '../find-input.ts';
+import { exportRecording } from '../../export.ts';
+import { detectFile } from '../../open/find-input.ts';
 import { toInputFile } from '../given.ts';
-import { isForeign, judgeInput, readForJudging } from '../judge-files.ts';
-import { openFiles } from '../open.ts';
+import { isForeign, judgeInput, readForJudging } from '../../open/judge-files.ts';
+import { openFiles } from '../../open/open.ts';
 import { readCsvEntries } from './read.ts';
 
 const HEADER = 'process,type,f,value\n';

@@ -1,12 +1,12 @@
 /** Reader of a Jepsen history in CSV. Each row is an entry, and each column is a field. */
-import { formatList } from '../../../base/format.ts';
+import { formatList } from '../../../base/text/format.ts';
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { parseTimestamp } from '../../exchange/timestamp.ts';
 import { setField } from '../edn/atoms.ts';
 import type { Gap } from '../checkable.ts';
-import { NANOSECONDS, readEntry, type Entries, type Entry } from '../history/entries.ts';
+import { NANOSECONDS, readEntry, type Entries, type Entry } from '../entries.ts';
 import type { TextFile } from '../source.ts';
 import { readCell, readTextCell, refuseDamaged } from './cells.ts';
 import { findDecimalMark, refuseRounded } from './numbers.ts';

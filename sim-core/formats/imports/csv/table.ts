@@ -1,9 +1,9 @@
 /** The rows of a history in CSV, below its header. A row that may be misread is an error. */
-import { hasFullWidth, toHalfWidth, toVisible } from '../../../base/characters.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { hasFullWidth, toHalfWidth, toVisible } from '../../../base/text/characters.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import type { Gap } from '../checkable.ts';
-import { describeCut } from '../history/entries.ts';
+import { describeCut } from '../entries.ts';
 import { REFUSALS } from '../refusals.ts';
 import type { TextFile } from '../source.ts';
 import { findWidthProblem, narrowCell } from './full-width.ts';

@@ -1,5 +1,5 @@
 /** Conversion of EDN's scalars, maps and sets to JSON. */
-import { mayHaveVariants, toHalfWidth, toVisible } from '../../../base/characters.ts';
+import { mayHaveVariants, toHalfWidth, toVisible } from '../../../base/text/characters.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 

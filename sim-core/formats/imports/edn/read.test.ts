@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_DEPTH } from '../../../base/json-text.ts';
+import { MAX_DEPTH } from '../../../base/text/json-text.ts';
 import type { Json } from '../../../base/json.ts';
 import { readEdn, readEdnPrefix, type EdnEntries } from './read.ts';
 

@@ -4,7 +4,7 @@
  * dropped. The reader is a recursive descent of limited depth, and takes time linear in the text.
  * It reads the commonest tokens by their character codes, and the others with an expression.
  */
-import { MAX_DEPTH } from '../../../base/json-text.ts';
+import { MAX_DEPTH } from '../../../base/text/json-text.ts';
 import type { Json } from '../../../base/json.ts';
 import { err, ok, withLine, type Problem, type Result } from '../../../base/result.ts';
 import { convertAtom, convertSet, setField, unescape } from './atoms.ts';

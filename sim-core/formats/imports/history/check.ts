@@ -1,6 +1,6 @@
 /** The choice of a check for a Jepsen history: a model of objects, or a workload. */
-import { countLarge } from '../../../base/format.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { countLarge } from '../../../base/text/format.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { isCausal } from '../../../checkers/consistency.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';

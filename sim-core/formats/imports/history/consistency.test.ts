@@ -2,10 +2,10 @@
 import { strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
 import { readRecording } from '../../exchange/recording/read.ts';
-import { exportRecording } from '../../exports/export.ts';
+import { exportRecording } from '../../export.ts';
 import { toInputFile } from '../given.ts';
-import { judgeInput, readForJudging } from '../judge-files.ts';
-import { openFiles } from '../open.ts';
+import { judgeInput, readForJudging } from '../../open/judge-files.ts';
+import { openFiles } from '../../open/open.ts';
 
 const TEXTBOOK = { initial: 0, assume: ['stored-writes'] };
 const STALE = '0:x:write:1 1:x:read:1 2:x:read:0';

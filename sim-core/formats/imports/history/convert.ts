@@ -1,5 +1,5 @@
 /** Conversion of a parsed history to a draft with verdicts. */
-import { capitalise } from '../../../base/format.ts';
+import { capitalise } from '../../../base/text/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { findConsistency, isCausal, listConsistencies } from '../../../checkers/consistency.ts';
 import type { Finding, WorkloadOperation } from '../../../checkers/workloads/workload.ts';

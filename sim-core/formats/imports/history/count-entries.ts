@@ -2,7 +2,7 @@
  * The limit on a history's entries. Parsing a million entries takes seconds and most of a gigabyte,
  * so a file that may have more is counted first.
  */
-import { formatNumber } from '../../../base/format.ts';
+import { formatNumber } from '../../../base/text/format.ts';
 import { err, type Result } from '../../../base/result.ts';
 import { MAX_EVENTS } from '../../exchange/recording/recording.ts';
 import { hasEntryRow } from '../csv/header.ts';

@@ -9,9 +9,17 @@ import {
   final,
   judge,
   own,
-} from '../../../testing/history-texts.ts';
-import { pay, read, send, stamp, toLines, txn, write } from '../../../testing/history-texts.ts';
-import { exportRecording } from '../../exports/export.ts';
+} from '../../../testing/histories/history-texts.ts';
+import {
+  pay,
+  read,
+  send,
+  stamp,
+  toLines,
+  txn,
+  write,
+} from '../../../testing/histories/history-texts.ts';
+import { exportRecording } from '../../export.ts';
 
 const POLL = call('poll', '[[:poll]]', '[[:poll {"k" [[0 5]]}]]');
 const failed = (error) => ({ type: 'fail', error });

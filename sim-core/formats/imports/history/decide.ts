@@ -6,8 +6,8 @@
  * A guess is weighed by checking its other reading, whose own guesses are weighed in turn. An
  * ordinary history has few guesses or none, so it is usually checked once.
  */
-import { adviseAssuming, type Assumption } from '../../../checkers/assumptions.ts';
-import type { Judgement } from '../../../checkers/claim.ts';
+import { adviseAssuming, type Assumption } from '../../../checkers/claims/assumptions.ts';
+import type { Judgement } from '../../../checkers/claims/claim.ts';
 import { getChecker } from '../../../checkers/consistency.ts';
 import { isMarkedFinal, isUndermined } from '../../../checkers/workloads/results.ts';
 import type { Finding, Warning } from '../../../checkers/workloads/workload.ts';

@@ -1,7 +1,7 @@
 /** Doubts that make the verdict on objects unknown. */
 import { describeDoubts } from '../../../testing/describe-doubts.ts';
-import { call, entry, fail, own } from '../../../testing/history-texts.ts';
-import { read, stamp, toLines, write } from '../../../testing/history-texts.ts';
+import { call, entry, fail, own } from '../../../testing/histories/history-texts.ts';
+import { read, stamp, toLines, write } from '../../../testing/histories/history-texts.ts';
 
 const failed = (error) => ({ type: 'fail', error });
 const GOOD = write(1) + read(1);

@@ -1,11 +1,11 @@
 /** The verdicts that the diagram shows for a history of objects, under any consistency model. */
-import { capitalise } from '../../../base/format.ts';
+import { capitalise } from '../../../base/text/format.ts';
 import { getChecker, isCausal, nameVerdict } from '../../../checkers/consistency.ts';
-import { buildEvidence, buildWitness } from '../../../checkers/explain.ts';
-import { getInitialState } from '../../../checkers/linearizability.ts';
+import { buildEvidence, buildWitness } from '../../../checkers/linearizability/explain.ts';
+import { getInitialState } from '../../../checkers/linearizability/linearizability.ts';
 import { withQuotedStrings } from '../../../checkers/models/format-value.ts';
-import { toWitness } from '../../../checkers/stated.ts';
-import { toCandidate } from '../../../checkers/valid-order.ts';
+import { toWitness } from '../../../checkers/claims/stated.ts';
+import { toCandidate } from '../../../checkers/causal/valid-order.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import type { DraftEvent } from '../draft.ts';

@@ -1,8 +1,8 @@
 /** The lanes and events that draw a history. */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { STEP } from '../../../trace/annotations.ts';
 import type { DraftEvent, DraftNode } from '../draft.ts';
-import { getDetails, type Entry } from './entries.ts';
+import { getDetails, type Entry } from '../entries.ts';
 import type { Operation } from './history.ts';
 import { compareNumbered, labelOperation } from './labels.ts';
 import { NEMESIS, readFaults } from './nemesis.ts';

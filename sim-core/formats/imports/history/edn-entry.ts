@@ -2,7 +2,7 @@
  * The fields of an EDN entry, collected without a map per entry. Building and keeping those maps
  * would take about a tenth of the time to check a long history.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { setField } from '../edn/atoms.ts';
 import type { MapBuilder } from '../edn/read.ts';

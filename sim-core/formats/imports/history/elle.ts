@@ -5,7 +5,7 @@
 import { canonical } from '../../../base/json.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { isTransaction } from '../../../checkers/transactions/steps.ts';
-import { refuseUnnamed, type Entries, type Entry } from './entries.ts';
+import { refuseUnnamed, type Entries, type Entry } from '../entries.ts';
 
 export function completeEntries(read: Entries): Result<Entries> {
   const unnamed = read.entries.find(({ process }) => process === '');

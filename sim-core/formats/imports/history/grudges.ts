@@ -1,8 +1,8 @@
 /** Grudges: Jepsen's description of a partition, a map from each node to those it cannot hear. */
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
-import { groupBy } from '../../../checkers/linearizability-parts.ts';
+import { groupBy } from '../../../checkers/linearizability/linearizability-parts.ts';
 import { isList } from '../../../checkers/models/model.ts';
 import { convertMap, toText } from '../edn/atoms.ts';
 import { readEdnPrefix } from '../edn/read.ts';

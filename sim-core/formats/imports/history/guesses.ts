@@ -1,8 +1,12 @@
 /** The guesses that reading a history takes. Each has a second reading, for `decide.ts`. */
 import type { Json } from '../../../base/json.ts';
-import { adviseAssuming, ASSUMPTIONS, type Assumption } from '../../../checkers/assumptions.ts';
+import {
+  adviseAssuming,
+  ASSUMPTIONS,
+  type Assumption,
+} from '../../../checkers/claims/assumptions.ts';
 import { formatTyped } from '../../../checkers/models/format-value.ts';
-import { advise } from '../../../checkers/remedies.ts';
+import { advise } from '../../../checkers/claims/remedies.ts';
 import type { Checkable, Guess } from '../checkable.ts';
 import type { ImportOptions } from '../source.ts';
 import type { History, Operation } from './history.ts';

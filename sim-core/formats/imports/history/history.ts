@@ -5,7 +5,7 @@ import type { WorkloadOperation } from '../../../checkers/workloads/workload.ts'
 import type { Gap } from '../checkable.ts';
 import { toText } from '../edn/atoms.ts';
 import { layOutEvents, type Drawing } from './drawing.ts';
-import type { Entries } from './entries.ts';
+import type { Entries } from '../entries.ts';
 import { createKeySplitter, findKeySource, type KeySource } from './keys.ts';
 import { nameError } from './labels.ts';
 import { assignLanes, pairEntries, READS, listMismatches, type Call } from './operations.ts';

@@ -1,7 +1,7 @@
 /** The check of a workload. Each key is a separate instance of it. */
-import { countLarge } from '../../../base/format.ts';
-import { shorten } from '../../../base/packed.ts';
-import { groupBy } from '../../../checkers/linearizability-parts.ts';
+import { countLarge } from '../../../base/text/format.ts';
+import { shorten } from '../../../conventions/packed.ts';
+import { groupBy } from '../../../checkers/linearizability/linearizability-parts.ts';
 import { isUntested, mergeUntested } from '../../../checkers/transactions/untested.ts';
 import { isUndermined } from '../../../checkers/workloads/results.ts';
 import type { Finding, Warning, WorkloadResult } from '../../../checkers/workloads/workload.ts';

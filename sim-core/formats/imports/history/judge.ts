@@ -1,12 +1,18 @@
 /** Linearizability of every key of a history. Keys are independent, so each has its own verdict. */
-import { capitalise, formatList, formatNumber } from '../../../base/format.ts';
+import { capitalise, formatList, formatNumber } from '../../../base/text/format.ts';
 import { getChecker } from '../../../checkers/consistency.ts';
-import type { Judgement } from '../../../checkers/claim.ts';
-import { nameObject } from '../../../checkers/explain.ts';
-import type { HistoryOperation } from '../../../checkers/history.ts';
-import { getInitialState, type LinearizabilityOptions } from '../../../checkers/linearizability.ts';
-import { groupBy } from '../../../checkers/linearizability-parts.ts';
-import { judgeWithCulprit, type HistoryJudgement } from '../../../checkers/linearizable.ts';
+import type { Judgement } from '../../../checkers/claims/claim.ts';
+import { nameObject } from '../../../checkers/linearizability/explain.ts';
+import type { HistoryOperation } from '../../../checkers/histories/history.ts';
+import {
+  getInitialState,
+  type LinearizabilityOptions,
+} from '../../../checkers/linearizability/linearizability.ts';
+import { groupBy } from '../../../checkers/linearizability/linearizability-parts.ts';
+import {
+  judgeWithCulprit,
+  type HistoryJudgement,
+} from '../../../checkers/linearizability/linearizable.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';
 import { formatValue } from '../../../checkers/models/format-value.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';

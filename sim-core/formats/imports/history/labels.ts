@@ -1,6 +1,6 @@
 /** Short texts for the diagram: "w 3", "r→2", "cas 1→4". */
-import { shorten } from '../../../base/packed.ts';
-import { isObject } from '../../../base/fields.ts';
+import { shorten } from '../../../conventions/packed.ts';
+import { isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 import { looksLikeOtherType } from '../../../checkers/models/format-value.ts';

@@ -2,7 +2,7 @@
  * Reader of Lightcone's own history format. `history-file.ts` validates it and supplies the
  * checker's input, so the page and `judge` agree. Its events are drawn like Jepsen's entries.
  */
-import { coerceKeyword, isObject, type Fields } from '../../../base/fields.ts';
+import { coerceKeyword, isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { MODELS } from '../../../checkers/models/all.ts';
@@ -20,7 +20,7 @@ import { NO_MODEL, type ImportOptions, type Source, type TextFile } from '../sou
 import type { Checkable, Gap } from '../checkable.ts';
 import type { Check } from './check.ts';
 import { buildConversion } from './convert.ts';
-import { NANOSECONDS, readEntries, refuseUnnamed, toCut } from './entries.ts';
+import { NANOSECONDS, readEntries, refuseUnnamed, toCut } from '../entries.ts';
 import { buildHistory, type History } from './history.ts';
 import { addOwnDoubts } from './own-doubts.ts';
 import { listEvents, parseAsItLooks, takeProcesses, type SpeltFile } from './own-spellings.ts';

@@ -2,17 +2,17 @@
  * Jepsen's log lines, as in `history.txt` and `jepsen.log`: a process, a type, a function, a value
  * in EDN and perhaps an error. Other lines are skipped. One that looks like an entry is a gap.
  */
-import { toHalfWidth, toVisible } from '../../../base/characters.ts';
-import { getFields } from '../../../base/fields.ts';
-import { countLarge } from '../../../base/format.ts';
+import { toHalfWidth, toVisible } from '../../../base/text/characters.ts';
+import { getFields } from '../../../base/text/fields.ts';
+import { countLarge } from '../../../base/text/format.ts';
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import type { Gap } from '../checkable.ts';
 import { convertAtom } from '../edn/atoms.ts';
 import { isTooDeep, readEdnPrefix, TOO_DEEP } from '../edn/read.ts';
 import type { TextFile } from '../source.ts';
-import { describeCut, type Located } from './entries.ts';
+import { describeCut, type Located } from '../entries.ts';
 
 const FIELDS = String.raw`(\d+|:[\w-]+)[ \t]+:(invoke|ok|fail|info)[ \t]+(\S+)`;
 const LOGGED = new RegExp(String.raw`jepsen\.(?:util|print)(?: -|:)?[ \t]+${FIELDS}`);

@@ -1,11 +1,11 @@
 /** The choice of a model and an initial value for a Jepsen history, and the checker's input. */
-import { shorten } from '../../../base/packed.ts';
-import type { Fields } from '../../../base/fields.ts';
+import { shorten } from '../../../conventions/packed.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
-import type { HistoryOperation } from '../../../checkers/history.ts';
-import { groupBy } from '../../../checkers/linearizability-parts.ts';
+import type { HistoryOperation } from '../../../checkers/histories/history.ts';
+import { groupBy } from '../../../checkers/linearizability/linearizability-parts.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
 import { toIdentity, hasKind, isEqualJson, isList } from '../../../checkers/models/model.ts';
 import { findStateError, isMiss } from '../../exchange/history-warnings.ts';

@@ -3,12 +3,12 @@
  * report of what happened. The report's value decides, because `:start` means a partition in one
  * test and a restart in another. An action that is not understood becomes a note.
  */
-import { shorten } from '../../../base/packed.ts';
-import { isObject } from '../../../base/fields.ts';
+import { shorten } from '../../../conventions/packed.ts';
+import { isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { isEqualJson, isList } from '../../../checkers/models/model.ts';
 import type { DraftEvent } from '../draft.ts';
-import type { Entry } from './entries.ts';
+import type { Entry } from '../entries.ts';
 import { readGrudge, type Grudge } from './grudges.ts';
 import { format } from './labels.ts';
 

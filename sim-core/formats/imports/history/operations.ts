@@ -1,11 +1,11 @@
 /** Pairing of invocations with completions, and the lanes of the resulting operations. */
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { isEqualJson, isList } from '../../../checkers/models/model.ts';
 import type { WorkloadOperation } from '../../../checkers/workloads/workload.ts';
 import type { Gap } from '../checkable.ts';
-import type { Entry } from './entries.ts';
+import type { Entry } from '../entries.ts';
 
 /** An invocation and its completion, with their positions among the entries. */
 export interface Call {

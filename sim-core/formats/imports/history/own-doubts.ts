@@ -1,7 +1,7 @@
 /** The doubts about a history in Lightcone's own format, which states all but why calls failed. */
-import { adviseAssuming } from '../../../checkers/assumptions.ts';
+import { adviseAssuming } from '../../../checkers/claims/assumptions.ts';
 import { isCausal } from '../../../checkers/consistency.ts';
-import type { HistoryOperation } from '../../../checkers/history.ts';
+import type { HistoryOperation } from '../../../checkers/histories/history.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import { describeFailure, describeUnknownError } from '../../exchange/history-warnings.ts';
 import {

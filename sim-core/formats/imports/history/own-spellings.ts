@@ -1,6 +1,6 @@
 /** The reading of a history in Lightcone's own format whose texts have several spellings. */
-import { mayHaveVariants } from '../../../base/characters.ts';
-import { coerceKeyword, getFields, isObject, type Fields } from '../../../base/fields.ts';
+import { mayHaveVariants } from '../../../base/text/characters.ts';
+import { coerceKeyword, getFields, isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { isList } from '../../../checkers/models/model.ts';

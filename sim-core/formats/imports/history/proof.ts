@@ -1,9 +1,9 @@
 /** The valid orders of a small history, as `judge` reports them and as the diagram draws them. */
 import { getChecker, isCausal } from '../../../checkers/consistency.ts';
-import { describeCall, describeWithClient } from '../../../checkers/explain.ts';
-import type { HistoryOperation } from '../../../checkers/history.ts';
+import { describeCall, describeWithClient } from '../../../checkers/linearizability/explain.ts';
+import type { HistoryOperation } from '../../../checkers/histories/history.ts';
 import { withQuotedStrings } from '../../../checkers/models/format-value.ts';
-import type { Proof, ValidOrder } from '../../../checkers/valid-order.ts';
+import type { Proof, ValidOrder } from '../../../checkers/causal/valid-order.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import type { ImportOptions } from '../source.ts';
 

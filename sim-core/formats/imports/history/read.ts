@@ -1,5 +1,5 @@
 /** Reader of histories: Jepsen's in EDN, JSON, CSV or lines, Porcupine's, and Lightcone's own. */
-import { mayHaveVariants } from '../../../base/characters.ts';
+import { mayHaveVariants } from '../../../base/text/characters.ts';
 import type { Json } from '../../../base/json.ts';
 import { err, ok, withLine, type Problem, type Result } from '../../../base/result.ts';
 import type { Gap } from '../checkable.ts';
@@ -12,8 +12,8 @@ import { convertHistory } from './convert.ts';
 import { refuseLongText, refuseTooMany } from './count-entries.ts';
 import { EntryBuilder } from './edn-entry.ts';
 import { completeEntries } from './elle.ts';
-import { describeCut, NANOSECONDS, readEntries, readEntry, toCut } from './entries.ts';
-import type { Entries, Entry, Located } from './entries.ts';
+import { describeCut, NANOSECONDS, readEntries, readEntry, toCut } from '../entries.ts';
+import type { Entries, Entry, Located } from '../entries.ts';
 import { buildHistory, type History } from './history.ts';
 import { readLightconeHistory } from './lightcone.ts';
 import { readLines } from './lines.ts';

@@ -1,7 +1,7 @@
 /** The reading of a Jepsen history that the user's assumptions select: its order and its keys. */
 import { ok, type Result } from '../../../base/result.ts';
-import type { Assumption } from '../../../checkers/assumptions.ts';
-import type { Entry } from './entries.ts';
+import type { Assumption } from '../../../checkers/claims/assumptions.ts';
+import type { Entry } from '../entries.ts';
 import { buildHistory, type History, type Operation } from './history.ts';
 import type { KeySource } from './keys.ts';
 import { READS } from './operations.ts';

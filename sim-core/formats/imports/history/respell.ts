@@ -1,7 +1,7 @@
 /** The reading of a Jepsen history that the options select, with its texts as they look. */
 import { ok, type Result } from '../../../base/result.ts';
 import type { ImportOptions } from '../source.ts';
-import type { Entry } from './entries.ts';
+import type { Entry } from '../entries.ts';
 import { buildHistory, type History } from './history.ts';
 import { applyAssumptions } from './reading.ts';
 import { findSpellings } from './spellings.ts';

@@ -1,10 +1,18 @@
 /** Texts that look alike: a verdict that depends on their difference is unknown. */
 import { expect, it } from 'vitest';
 import { describeDoubts } from '../../../testing/describe-doubts.ts';
-import { add, call, convert, entry, final, judge, own } from '../../../testing/history-texts.ts';
-import { read, stamp, toLines, txn, write } from '../../../testing/history-texts.ts';
-import { exportRecording } from '../../exports/export.ts';
-import { judgeInput, readOwnHistory } from '../judge-files.ts';
+import {
+  add,
+  call,
+  convert,
+  entry,
+  final,
+  judge,
+  own,
+} from '../../../testing/histories/history-texts.ts';
+import { read, stamp, toLines, txn, write } from '../../../testing/histories/history-texts.ts';
+import { exportRecording } from '../../export.ts';
+import { judgeInput, readOwnHistory } from '../../open/judge-files.ts';
 
 const ONE = 'caf\u00e9';
 const TWO = 'cafe\u0301';

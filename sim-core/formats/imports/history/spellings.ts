@@ -3,11 +3,11 @@
  * editor may have changed one of them, or a test may look for that very difference. A history is
  * read as it looks, and the exact reading is weighed as the other side of a guess.
  */
-import { mayHaveVariants, toVisible } from '../../../base/characters.ts';
-import { isObject } from '../../../base/fields.ts';
+import { mayHaveVariants, toVisible } from '../../../base/text/characters.ts';
+import { isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
-import { groupBy } from '../../../checkers/linearizability-parts.ts';
+import { quoted } from '../../../base/text/quoted.ts';
+import { groupBy } from '../../../checkers/linearizability/linearizability-parts.ts';
 import { isList } from '../../../checkers/models/model.ts';
 import type { Guess } from '../checkable.ts';
 import type { ImportOptions } from '../source.ts';

@@ -1,8 +1,8 @@
 /** The summary of a history: what was recognised, and what the check assumes. */
-import { shorten } from '../../../base/packed.ts';
-import { countLarge, formatList } from '../../../base/format.ts';
+import { shorten } from '../../../conventions/packed.ts';
+import { countLarge, formatList } from '../../../base/text/format.ts';
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';
 import { isEqualJson } from '../../../checkers/models/model.ts';
 import type { History } from './history.ts';

@@ -1,7 +1,7 @@
 /** Lightcone's verdict on one history, with its warnings, as `judge` reports it. */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import { appliesToObjects, getChecker, nameVerdict } from '../../../checkers/consistency.ts';
-import type { HistoryJudgement } from '../../../checkers/linearizable.ts';
+import type { HistoryJudgement } from '../../../checkers/linearizability/linearizable.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import { isExercised } from '../../exchange/history-warnings.ts';
 import { hasTransactions, type Checkable, type WorkloadFile } from '../checkable.ts';

@@ -1,7 +1,7 @@
 /** Doubts that make the verdict on a workload unknown. */
 import { describeDoubts } from '../../../testing/describe-doubts.ts';
-import { add, call, entry, fail, final } from '../../../testing/history-texts.ts';
-import { pay, read, send, toLines, txn } from '../../../testing/history-texts.ts';
+import { add, call, entry, fail, final } from '../../../testing/histories/history-texts.ts';
+import { pay, read, send, toLines, txn } from '../../../testing/histories/history-texts.ts';
 
 const POLL = call('poll', '[[:poll]]', '[[:poll {"k" [[0 5]]}]]');
 const SEEN = txn('[[:w :z 1]]') + txn('[[:r :z 1]]');

@@ -1,15 +1,15 @@
 /** Workloads in a Jepsen history: their recognition, and the input of their checkers. */
 import type { Json } from '../../../base/json.ts';
-import { shorten } from '../../../base/packed.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { shorten } from '../../../conventions/packed.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
-import type { Assumption } from '../../../checkers/assumptions.ts';
+import type { Assumption } from '../../../checkers/claims/assumptions.ts';
 import { isList } from '../../../checkers/models/model.ts';
 import { createModelWorkload } from '../../../checkers/transactions/elle-models.ts';
 import { chooseLevel, DEFAULT_LEVEL, LEVELS } from '../../../checkers/transactions/levels.ts';
 import { listApproximated, splitModels } from '../../../checkers/transactions/levels.ts';
 import { createTransactionWorkload } from '../../../checkers/transactions/workload.ts';
-import { WORKLOADS } from '../../../checkers/workloads/all.ts';
+import { WORKLOADS } from '../../../checkers/all-workloads.ts';
 import type { Workload } from '../../../checkers/workloads/workload.ts';
 import type { Gap } from '../checkable.ts';
 import { toText } from '../edn/atoms.ts';

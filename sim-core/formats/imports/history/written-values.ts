@@ -2,7 +2,7 @@
  * The value of a write whose completion differs from its invocation. Knossos takes it from the
  * completion. Some harnesses put a reply there instead, such as "OK" or a version number.
  */
-import type { Assumption } from '../../../checkers/assumptions.ts';
+import type { Assumption } from '../../../checkers/claims/assumptions.ts';
 import { toIdentity, isList } from '../../../checkers/models/model.ts';
 import type { Gap } from '../checkable.ts';
 import type { History, Operation } from './history.ts';

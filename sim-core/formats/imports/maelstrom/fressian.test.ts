@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../base/json.ts';
-import { FressianWriter } from '../../../testing/fressian-writer.ts';
+import { FressianWriter } from '../../../testing/histories/fressian-writer.ts';
 import { readFressian } from './fressian.ts';
 
 /** Integers of every packed length, and strings with lone surrogates. */

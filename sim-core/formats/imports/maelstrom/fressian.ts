@@ -6,7 +6,7 @@
  * Nothing is allocated by a length that the file claims. Cached values can refer to each other, so
  * the reader limits the depth and the size that the values have when they are written out.
  */
-import { MAX_DEPTH } from '../../../base/json-text.ts';
+import { MAX_DEPTH } from '../../../base/text/json-text.ts';
 import type { Json } from '../../../base/json.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { convertMap } from '../edn/atoms.ts';

@@ -2,7 +2,7 @@
  * Maelstrom's network journal. Each thread writes one file of structs
  * `ev(id, time, type, msg(id, src, dest, body))`. Early versions wrote `ev(type, time, msg)`.
  */
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { toText } from '../edn/atoms.ts';

@@ -1,8 +1,8 @@
 /** The lost messages that explain a lost value. They join the witness of its verdict. */
-import { isObject } from '../../../base/fields.ts';
-import { count } from '../../../base/format.ts';
+import { isObject } from '../../../base/text/fields.ts';
+import { count } from '../../../base/text/format.ts';
 import type { Json } from '../../../base/json.ts';
-import { shorten } from '../../../base/packed.ts';
+import { shorten } from '../../../conventions/packed.ts';
 import type { Finding } from '../../../checkers/workloads/workload.ts';
 import type { Draft } from '../draft.ts';
 import { toText } from '../edn/atoms.ts';

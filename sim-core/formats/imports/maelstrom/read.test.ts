@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../../base/assert.ts';
-import { FressianWriter } from '../../../testing/fressian-writer.ts';
+import { FressianWriter } from '../../../testing/histories/fressian-writer.ts';
 import {
   createLostBroadcast,
   writeHistory,
   writeJournal,
   type TestEntry,
   type TestMessage,
-} from '../../../testing/maelstrom-run.ts';
+} from '../../../testing/histories/maelstrom-run.ts';
 import type { Draft } from '../draft.ts';
 import { readRun } from './read.ts';
 

@@ -2,7 +2,7 @@
  * Reader of a run's folder. It joins the history with the results and, for Maelstrom, with the
  * network journal.
  */
-import { formatNumber } from '../../../base/format.ts';
+import { formatNumber } from '../../../base/text/format.ts';
 import { compareNames } from '../../../base/names.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { TOOLS, type Tool } from '../checkable.ts';

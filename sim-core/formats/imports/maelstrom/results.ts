@@ -1,6 +1,6 @@
 /** What a Jepsen or Maelstrom run says about itself: its verdicts, and the settings of its test. */
-import { isObject, type Fields } from '../../../base/fields.ts';
-import { countLarge, formatList } from '../../../base/format.ts';
+import { isObject, type Fields } from '../../../base/text/fields.ts';
+import { countLarge, formatList } from '../../../base/text/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import { TOOLS, type Tool } from '../checkable.ts';

@@ -2,7 +2,7 @@
  * Unusable vector clocks in a log without an expression. Such a line must be told from a text that
  * contains JSON, by the hosts that it names and by its position among the valid clocks.
  */
-import { formatList } from '../../../base/format.ts';
+import { formatList } from '../../../base/text/format.ts';
 import { compareNames } from '../../../base/names.ts';
 import type { ClockLine } from './detect.ts';
 

@@ -2,7 +2,7 @@
  * The entries of a ShiViz log, by execution. An expression with the groups `host`, `clock` and
  * `event` finds them. Most logs have no expression, so their layout is inferred from the clocks.
  */
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import type { TextFile } from '../source.ts';
 import { findClock, isHeader, parseClock, type ClockLine, type VectorClock } from './detect.ts';

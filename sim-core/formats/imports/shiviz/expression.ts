@@ -4,7 +4,7 @@
  * Each search therefore sees only a window of whole lines, and is charged to a budget in advance.
  */
 import { RE2JS, RE2JSException } from 're2js';
-import { formatNumber } from '../../../base/format.ts';
+import { formatNumber } from '../../../base/text/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 
 const MAX_EXPRESSION_LENGTH = 1000;

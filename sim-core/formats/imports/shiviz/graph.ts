@@ -2,7 +2,7 @@
  * The happens-before graph of a log, derived from its vector clocks as ShiViz derives it. An entry
  * has an edge from each entry that it newly knows, unless another of those already knew that entry.
  */
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import { bisect } from '../../../base/lists.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { MAX_NODES } from '../../exchange/recording/recording.ts';

@@ -1,5 +1,5 @@
 /** Reader of ShiViz and GoVector logs. Each entry becomes a note with its messages around it. */
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { MAX_DURATION } from '../../exchange/recording/recording.ts';
 import { STEP } from '../../../trace/annotations.ts';

@@ -2,7 +2,7 @@
  * The console exporters of OpenTelemetry's SDKs for JavaScript, Python and Go. Each prints one
  * object per span, with field names of its own.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { SPAN_KINDS } from '../../../trace/annotations.ts';
 import type { JsonDocuments } from '../json-documents.ts';

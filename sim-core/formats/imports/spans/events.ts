@@ -2,7 +2,7 @@
  * Conversion of span trees to a draft's events. The trees are walked depth first, so that
  * simultaneous events are in causal order: a call, its delivery, the callee's span, the reply.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { DraftEvent } from '../draft.ts';
 import { canWaitForParent, type SpanNode } from './forest.ts';
 

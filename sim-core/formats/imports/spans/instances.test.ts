@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { convert, listMessages, listSpans, ORIGIN, span, zipkin } from '../../../testing/spans.ts';
+import {
+  convert,
+  listMessages,
+  listSpans,
+  ORIGIN,
+  span,
+  zipkin,
+} from '../../../testing/histories/spans.ts';
 import type { Draft } from '../draft.ts';
 import { ALL_PARTS } from '../source.ts';
 

@@ -5,7 +5,7 @@
  * Tracers name an instance in many ways. A service uses the identifier that tells the most callers
  * from their callees, so replicas on one host are told apart by their ports or process ids.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { SpanNode } from './forest.ts';
 import { toText, type Span } from './span.ts';

@@ -1,5 +1,5 @@
 /** Jaeger's JSON: the answer of its query API, which its UI also offers as a download. */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { JsonDocuments, JsonEntry } from '../json-documents.ts';
 import { toLowHalf } from './ids.ts';

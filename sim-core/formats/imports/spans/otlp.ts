@@ -1,5 +1,5 @@
 /** OTLP as JSON, from the specification, the Collector's files, Tempo or Jaeger's API v3. */
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { SPAN_KINDS } from '../../../trace/annotations.ts';
 import type { JsonDocuments, JsonEntry } from '../json-documents.ts';

@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../../base/assert.ts';
-import { convert, listMessages, listSpans, ORIGIN, span } from '../../../testing/spans.ts';
-import { detectFormat } from '../detect.ts';
+import {
+  convert,
+  listMessages,
+  listSpans,
+  ORIGIN,
+  span,
+} from '../../../testing/histories/spans.ts';
+import { detectFormat } from '../../open/detect.ts';
 import type { Draft } from '../draft.ts';
 
 function open(...lines: readonly (string | object)[]): Draft {

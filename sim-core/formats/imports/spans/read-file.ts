@@ -1,8 +1,8 @@
 /** One file of spans: JSON in one of the formats, alone or among a program's other output. */
-import { countLarge } from '../../../base/format.ts';
-import { isObject } from '../../../base/fields.ts';
+import { countLarge } from '../../../base/text/format.ts';
+import { isObject } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { readJsonDocuments, type JsonDocuments } from '../json-documents.ts';
 import type { TextFile } from '../source.ts';

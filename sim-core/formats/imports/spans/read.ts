@@ -1,6 +1,6 @@
 /** Reader of spans. The spans of all files are merged, and one trace or all of them are shown. */
-import { countLarge, formatList } from '../../../base/format.ts';
-import { quoted } from '../../../base/quoted.ts';
+import { countLarge, formatList } from '../../../base/text/format.ts';
+import { quoted } from '../../../base/text/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { MAX_NODES } from '../../exchange/recording/recording.ts';
 import type { DraftNode } from '../draft.ts';

@@ -1,6 +1,6 @@
 /** Span: the form that the OTLP, Jaeger and Zipkin readers share, and their access to JSON. */
-import { decodeBase64url } from '../../../base/base64url.ts';
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { decodeBase64url } from '../../../base/text/base64url.ts';
+import { isObject, type Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { SPAN_KINDS, type SpanKind } from '../../../trace/annotations.ts';
 import type { JsonDocuments, JsonEntry } from '../json-documents.ts';

@@ -2,7 +2,7 @@
  * Zipkin's v1 JSON, converted to v2. A v1 span covers both ends of a call. Annotations such as `cs`
  * (client send) and `sr` (server receive) give each end's times and endpoint.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { toAttributes, toFields, toMicros, toRecords, toText } from './span.ts';
 

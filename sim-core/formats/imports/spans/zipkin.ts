@@ -1,5 +1,5 @@
 /** Zipkin's JSON: a list of spans, or a list of traces that are such lists. */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { JsonDocuments } from '../json-documents.ts';
 import { toFields, toId, toKind, toMicros, toRecords, toText, UNKNOWN_SERVICE } from './span.ts';

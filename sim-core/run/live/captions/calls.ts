@@ -1,5 +1,5 @@
 /** The open calls of a live run, and the commands that have not begun theirs. */
-import { getFields } from '../../../base/fields.ts';
+import { getFields } from '../../../base/text/fields.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
 import type { Command } from '../../../spec/spec.ts';

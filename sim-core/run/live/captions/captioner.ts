@@ -2,12 +2,12 @@
  * The caption engine (docs/internals/captions.md). It records a live run, and words each instant
  * when that instant ends. Captions therefore do not depend on how the run was played.
  */
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { Verdict } from '../../../checkers/claim.ts';
-import type { Recorder } from '../../../kernel/recorder.ts';
+import type { Verdict } from '../../../checkers/claims/claim.ts';
+import type { Recorder } from '../../../kernel/events/recorder.ts';
 import { buildGuide } from '../../../lesson/build-guide.ts';
-import { listCommands } from '../../../lesson/commands.ts';
+import { listCommands } from '../../commands.ts';
 import { isLiveId } from '../../../lesson/live.ts';
 import { findTolerance } from '../../../lesson/tolerance.ts';
 import type { Intervention, TimedAction } from '../../../spec/spec.ts';
@@ -16,7 +16,7 @@ import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import type { TraceData } from '../../../trace/columns.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
-import { toShownEvent, toShownNode } from '../../../trace/record-run.ts';
+import { toShownEvent, toShownNode } from '../../../trace/recorder/record-run.ts';
 import type { PreparedRun } from '../../prepare.ts';
 import { runCluster, type RunResult } from '../../run.ts';
 import type { Caption, CaptionText, Narration } from './caption.ts';

@@ -1,8 +1,8 @@
 /** Generic captions of verdicts: violations, observations, and the outcome of a finished run. */
-import { getOwn } from '../../../base/fields.ts';
-import { capitalise, count } from '../../../base/format.ts';
-import { isExercised, type Verdict } from '../../../checkers/claim.ts';
-import { getTone } from '../../../lesson/verdict-tone.ts';
+import { getOwn } from '../../../base/text/fields.ts';
+import { capitalise, count } from '../../../base/text/format.ts';
+import { isExercised, type Verdict } from '../../../checkers/claims/claim.ts';
+import { getTone } from '../../../lesson/words/verdict-tone.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import { diagnose } from '../../assumptions/diagnose.ts';
 import type { PreparedRun } from '../../prepare.ts';

@@ -3,11 +3,11 @@
  * event once and in order, and may remember what it needs. It is never asked about the past,
  * because a rewind shows what it said then.
  */
-import type { Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/text/fields.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { Verdict } from '../../../checkers/claim.ts';
-import type { PartReading } from '../../../kernel/recorder.ts';
+import type { Verdict } from '../../../checkers/claims/claim.ts';
+import type { PartReading } from '../../../kernel/events/recorder.ts';
 import type { LiveOptions } from '../../../lesson/live.ts';
 import type { Command } from '../../../spec/spec.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';

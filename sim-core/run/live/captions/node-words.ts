@@ -1,5 +1,5 @@
 /** Names and conditions of nodes, as parts of sentences. */
-import { formatList } from '../../../base/format.ts';
+import { formatList } from '../../../base/text/format.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Scene } from './narrator.ts';
 

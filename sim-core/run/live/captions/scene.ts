@@ -1,8 +1,8 @@
 /** The scene that narrators read, which follows the events of a run. */
-import { getFields } from '../../../base/fields.ts';
+import { getFields } from '../../../base/text/fields.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { PartReading } from '../../../kernel/recorder.ts';
+import type { PartReading } from '../../../kernel/events/recorder.ts';
 import { separates, type Partition } from '../../../network/partitions.ts';
 import type { Command } from '../../../spec/spec.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';

@@ -1,6 +1,6 @@
 /** Generic captions of commands and calls: their starts, retries, results and races. */
-import { getFields, getOwn } from '../../../base/fields.ts';
-import { formatList, formatTimes } from '../../../base/format.ts';
+import { getFields, getOwn } from '../../../base/text/fields.ts';
+import { formatList, formatTimes } from '../../../base/text/format.ts';
 import { formatMargin } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { wordCrash } from '../../../trace/faults/descriptors.ts';

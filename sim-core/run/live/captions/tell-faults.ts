@@ -1,5 +1,5 @@
 /** Generic captions of faults, and of a user's actions on messages and timers. */
-import { count } from '../../../base/format.ts';
+import { count } from '../../../base/text/format.ts';
 import type { NodeId } from '../../../base/names.ts';
 import { formatMargin } from '../../../base/time.ts';
 import { oneWay, partition, type Fault } from '../../../network/faults.ts';

@@ -1,6 +1,6 @@
 /** Generic captions of what nodes report: their roles, notes and messages, and the causes. */
-import { getFields, isObject } from '../../../base/fields.ts';
-import { formatShortData } from '../../../base/packed.ts';
+import { getFields, isObject } from '../../../base/text/fields.ts';
+import { formatShortData } from '../../../conventions/packed.ts';
 import { displayTimer } from '../../../trace/display-message.ts';
 import { readDrawing } from '../../../trace/drawings.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';

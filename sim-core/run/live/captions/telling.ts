@@ -1,6 +1,6 @@
 /** What the generic captions read, and what a lesson's narrator adds to them. */
 import type { Micros } from '../../../base/time.ts';
-import type { Verdict } from '../../../checkers/claim.ts';
+import type { Verdict } from '../../../checkers/claims/claim.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import type { Trace } from '../../../trace/trace.ts';

@@ -1,7 +1,7 @@
 /** Shorthands for tests of sketched histories. */
-import { formatAnswer, listCells, type AnswerKey } from '../../answer-key.ts';
+import { formatAnswer, listCells, type AnswerKey } from '../../notation/answer-key.ts';
 import { readSketch } from '../../read.ts';
-import type { History } from '../history.ts';
+import type { History } from '../../notation/history.ts';
 import { solveHistory } from '../solve.ts';
 
 export function readText(...rows: readonly string[]): History {

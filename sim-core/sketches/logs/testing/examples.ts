@@ -1,8 +1,8 @@
 /** Logs for tests, and short ways to read and solve them. */
 import { assert } from '../../../base/assert.ts';
-import { formatAnswer, listCells, type Cell } from '../../answer-key.ts';
+import { formatAnswer, listCells, type Cell } from '../../notation/answer-key.ts';
 import { readSketch } from '../../read.ts';
-import type { Logs } from '../logs.ts';
+import type { Logs } from '../../notation/logs.ts';
 import { solveLogs } from '../solve.ts';
 
 /** The followers in Figure 7 of the Raft paper. */

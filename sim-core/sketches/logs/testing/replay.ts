@@ -1,7 +1,7 @@
 /** An oracle for the account of a run. It reads the sentences, and shares no code with the key. */
 import { assert } from '../../../base/assert.ts';
 import { getItem } from '../../../base/checked.ts';
-import type { Logs } from '../logs.ts';
+import type { Logs } from '../../notation/logs.ts';
 
 /** Throws unless Raft allows each step, and the run ends as sketched. The servers are S1, S2, …. */
 export function replayAccount(sketch: Logs, account: string): void {

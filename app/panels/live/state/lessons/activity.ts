@@ -1,8 +1,8 @@
 /** What any node is doing: the resources that it holds or wants, its calls and its states. */
 import { groups } from 'd3-array';
-import { getOwn } from '../../../../../sim-core/base/fields.ts';
-import { formatList } from '../../../../../sim-core/base/format.ts';
-import { readFact } from '../../../../../sim-core/checkers/stated.ts';
+import { getOwn } from '../../../../../sim-core/base/text/fields.ts';
+import { formatList } from '../../../../../sim-core/base/text/format.ts';
+import { readFact } from '../../../../../sim-core/checkers/claims/stated.ts';
 import type { Operation } from '../../../../../sim-core/trace/spans.ts';
 import { listCallTexts } from '../../cluster/stage.ts';
 import type { StateCell } from '../sheet.ts';

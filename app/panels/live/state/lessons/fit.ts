@@ -1,5 +1,5 @@
 /** Fitting of a row's cells into its lines. Sizes are in CSS pixels, as in the style sheet. */
-import { shorten } from '../../../../../sim-core/base/packed.ts';
+import { shorten } from '../../../../../sim-core/conventions/packed.ts';
 import type { Box } from '../../../../model/canvas/geometry.ts';
 import { textWidth } from '../../../../model/canvas/label-placer.ts';
 import type { Size } from '../../../../ui/page/use-size.ts';

@@ -2,8 +2,8 @@
  * The state of each node in a lesson, the most important cell first. The tables that a family's
  * guide declares select the readers. A user's protocol shows its own fields.
  */
-import { getFields } from '../../../../../sim-core/base/fields.ts';
-import { lowerFirst } from '../../../../../sim-core/base/format.ts';
+import { getFields } from '../../../../../sim-core/base/text/fields.ts';
+import { lowerFirst } from '../../../../../sim-core/base/text/format.ts';
 import type { Json } from '../../../../../sim-core/base/json.ts';
 import { listStandingFacts } from '../../../../../sim-core/run/live/standing.ts';
 import type { TraceEvent } from '../../../../../sim-core/trace/event.ts';

@@ -1,6 +1,6 @@
 /** The queues and subscriptions of ZeroMQ's sockets, and MARO's peers, caches and conditions. */
-import { getOwn } from '../../../../../sim-core/base/fields.ts';
-import { count } from '../../../../../sim-core/base/format.ts';
+import { getOwn } from '../../../../../sim-core/base/text/fields.ts';
+import { count } from '../../../../../sim-core/base/text/format.ts';
 import {
   computeNeed,
   countQueued,

@@ -1,5 +1,5 @@
 /** What the readers of a node's state get, and the cells that they return. */
-import { isObject, type Fields } from '../../../../../sim-core/base/fields.ts';
+import { isObject, type Fields } from '../../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../../sim-core/base/json.ts';
 import {
   formatData,
@@ -8,7 +8,7 @@ import {
   LITERAL,
   MAP,
   SET,
-} from '../../../../../sim-core/base/packed.ts';
+} from '../../../../../sim-core/conventions/packed.ts';
 import type { TraceEvent } from '../../../../../sim-core/trace/event.ts';
 import type { NodeMoment } from '../../../../../sim-core/trace/moment.ts';
 import type { OpenRecording } from '../../../../model/run/open-run.ts';

@@ -1,8 +1,8 @@
 /** The values of any node: those that its lesson or guide declares, its beliefs and its fields. */
-import { getFields, getOwn } from '../../../../../sim-core/base/fields.ts';
+import { getFields, getOwn } from '../../../../../sim-core/base/text/fields.ts';
 import type { Json } from '../../../../../sim-core/base/json.ts';
-import { isOwnKey, formatKey } from '../../../../../sim-core/base/packed.ts';
-import { readFact } from '../../../../../sim-core/checkers/stated.ts';
+import { isOwnKey, formatKey } from '../../../../../sim-core/conventions/packed.ts';
+import { readFact } from '../../../../../sim-core/checkers/claims/stated.ts';
 import { displayValues } from '../../../../../sim-core/trace/display-message.ts';
 import { readDrawing } from '../../../../../sim-core/trace/drawings.ts';
 import {

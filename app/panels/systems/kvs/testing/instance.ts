@@ -1,8 +1,8 @@
 /** Test instance of Flux's KVS, with clients that call it at fixed times. Messages take 1 ms. */
 import { ms } from '../../../../../sim-core/base/time.ts';
-import type { PartCall } from '../../../../../sim-core/kernel/effects.ts';
-import type { Part } from '../../../../../sim-core/kernel/part.ts';
-import type { ScriptedFault } from '../../../../../sim-core/kernel/script.ts';
+import type { PartCall } from '../../../../../sim-core/kernel/parts/effects.ts';
+import type { Part } from '../../../../../sim-core/kernel/parts/part.ts';
+import type { ScriptedFault } from '../../../../../sim-core/kernel/schedule/script.ts';
 import { fluxClient, fluxInstance } from '../../../../../scenarios/kvs/protocol/flux/index.ts';
 import { kvsModules, type KvsOptions } from '../../../../../scenarios/kvs/protocol/index.ts';
 import { programPart } from '../../../../../scenarios/shared/program/index.ts';

@@ -1,5 +1,5 @@
 /** Captions and screen reader text for the sockets panel. */
-import { count } from '../../../../../sim-core/base/format.ts';
+import { count } from '../../../../../sim-core/base/text/format.ts';
 import { isFilled, type Queue, type QueuedMessage } from '../../../../model/trace-index/sockets.ts';
 import type { SocketLink } from '../../../../model/trace-index/sockets.ts';
 

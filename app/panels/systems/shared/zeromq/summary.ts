@@ -1,5 +1,5 @@
 /** Title of the sockets panel: the most serious finding at one moment. */
-import { count } from '../../../../../sim-core/base/format.ts';
+import { count } from '../../../../../sim-core/base/text/format.ts';
 import type { Names } from '../../../../../sim-core/trace/guide.ts';
 import type { Drop } from '../../../../model/trace-index/drops.ts';
 import {

@@ -5,8 +5,8 @@
  */
 import { max, mean, sum } from 'd3-array';
 import { getItem } from '../../../../../sim-core/base/checked.ts';
-import type { Diagram } from '../../../../../sim-core/sketches/diagram/diagram.ts';
-import { createDice, type Dice } from '../../../../../sim-core/sketches/dice.ts';
+import type { Diagram } from '../../../../../sim-core/sketches/notation/diagram.ts';
+import { createDice, type Dice } from '../../../../../sim-core/sketches/notation/dice.ts';
 import { FAULT, placeCaptions, type Caption, type Captions } from './labels.ts';
 import { listLineFlaws } from './flaws.ts';
 import { MIN_WIDTH } from '../scene/scene.ts';

@@ -1,7 +1,7 @@
 /** The text alternative of a diagram's figure. It says what the figure shows, and no more. */
 import { getItem } from '../../../../../sim-core/base/checked.ts';
-import { capitalise, formatList } from '../../../../../sim-core/base/format.ts';
-import type { Cut, Diagram, Message } from '../../../../../sim-core/sketches/diagram/diagram.ts';
+import { capitalise, formatList } from '../../../../../sim-core/base/text/format.ts';
+import type { Cut, Diagram, Message } from '../../../../../sim-core/sketches/notation/diagram.ts';
 import type { DrawnDiagram } from './marks.ts';
 import { formatStamp } from './metrics.ts';
 

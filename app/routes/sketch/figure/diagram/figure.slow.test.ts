@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Diagram } from '../../../../../sim-core/sketches/diagram/diagram.ts';
-import { createDice, LEVELS } from '../../../../../sim-core/sketches/dice.ts';
+import type { Diagram } from '../../../../../sim-core/sketches/notation/diagram.ts';
+import { createDice, LEVELS } from '../../../../../sim-core/sketches/notation/dice.ts';
 import { generateSketch } from '../../../../../sim-core/sketches/generate.ts';
 import { byDepth, chooseShare } from '../../../../../sim-core/testing/depth.ts';
 import { between, contains, distance, distanceTo } from '../../../../model/canvas/geometry.ts';

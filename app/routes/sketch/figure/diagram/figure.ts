@@ -1,7 +1,7 @@
 /** The figure of a sketched diagram. */
 import { getItem } from '../../../../../sim-core/base/checked.ts';
 import { getCrossingId } from '../../../../../sim-core/sketches/diagram/columns.ts';
-import type { Diagram } from '../../../../../sim-core/sketches/diagram/diagram.ts';
+import type { Diagram } from '../../../../../sim-core/sketches/notation/diagram.ts';
 import { traceDiagram } from '../../../../../sim-core/sketches/diagram/recording.ts';
 import { lightCone } from '../../../../../sim-core/trace/causality.ts';
 import { openTrace } from '../../../../../sim-core/trace/trace.ts';

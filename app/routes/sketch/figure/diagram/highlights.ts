@@ -3,7 +3,7 @@ import { getItem } from '../../../../../sim-core/base/checked.ts';
 import { findPrevious, listConcurrent } from '../../../../../sim-core/sketches/diagram/clocks.ts';
 import { listReceived } from '../../../../../sim-core/sketches/diagram/clocks.ts';
 import { findCrossings, type Crossings } from '../../../../../sim-core/sketches/diagram/cuts.ts';
-import type { Diagram, Message } from '../../../../../sim-core/sketches/diagram/diagram.ts';
+import type { Diagram, Message } from '../../../../../sim-core/sketches/notation/diagram.ts';
 import type { PictureView } from '../scene/view.ts';
 
 export interface Highlights extends Crossings {

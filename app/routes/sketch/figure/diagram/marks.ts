@@ -1,6 +1,6 @@
 /** The marks of an arranged diagram: its dots, arrows, cuts and labels. */
 import { getItem } from '../../../../../sim-core/base/checked.ts';
-import type { Diagram } from '../../../../../sim-core/sketches/diagram/diagram.ts';
+import type { Diagram } from '../../../../../sim-core/sketches/notation/diagram.ts';
 import { distance, towards, type Polyline } from '../../../../model/canvas/geometry.ts';
 import type { ArrowMark } from '../../../../timeline/marks/arrow-layout.ts';
 import type { DotMark } from '../../../../timeline/marks/dots.ts';

@@ -1,8 +1,8 @@
 /** The sizes of a diagram's figure that do not depend on the positions of its events. */
 import { getItem } from '../../../../../sim-core/base/checked.ts';
-import { formatVector } from '../../../../../sim-core/sketches/answer-key.ts';
+import { formatVector } from '../../../../../sim-core/sketches/notation/answer-key.ts';
 import { listStops, type Stop } from '../../../../../sim-core/sketches/diagram/columns.ts';
-import type { Diagram, DiagramEvent } from '../../../../../sim-core/sketches/diagram/diagram.ts';
+import type { Diagram, DiagramEvent } from '../../../../../sim-core/sketches/notation/diagram.ts';
 import { FONT_SIZE, textWidth } from '../../../../model/canvas/label-placer.ts';
 import { NAME_SIZE } from '../scene/scene.ts';
 

@@ -1,7 +1,7 @@
 /** The words of a history's figure: its text alternative, and the names of its orders. */
 import { getItem } from '../../../../../sim-core/base/checked.ts';
-import { capitalise, formatList } from '../../../../../sim-core/base/format.ts';
-import type { History, HistoryFocus } from '../../../../../sim-core/sketches/history/history.ts';
+import { capitalise, formatList } from '../../../../../sim-core/base/text/format.ts';
+import type { History, HistoryFocus } from '../../../../../sim-core/sketches/notation/history.ts';
 
 /** The times are the typed columns, which say all about the overlaps. */
 export function describeHistory(

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { listCells } from '../../../../../sim-core/sketches/answer-key.ts';
-import { LEVELS } from '../../../../../sim-core/sketches/dice.ts';
+import { listCells } from '../../../../../sim-core/sketches/notation/answer-key.ts';
+import { LEVELS } from '../../../../../sim-core/sketches/notation/dice.ts';
 import { generateSketch } from '../../../../../sim-core/sketches/generate.ts';
-import type { History } from '../../../../../sim-core/sketches/history/history.ts';
+import type { History } from '../../../../../sim-core/sketches/notation/history.ts';
 import { solveSketch } from '../../../../../sim-core/sketches/solve.ts';
 import { chooseShare } from '../../../../../sim-core/testing/depth.ts';
 import { contains, overlaps } from '../../../../model/canvas/geometry.ts';

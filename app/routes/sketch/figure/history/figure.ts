@@ -1,6 +1,6 @@
 /** The figure of a sketched history. Its columns have the least width at which every label fits. */
 import { getItem } from '../../../../../sim-core/base/checked.ts';
-import type { History, HistoryFocus } from '../../../../../sim-core/sketches/history/history.ts';
+import type { History, HistoryFocus } from '../../../../../sim-core/sketches/notation/history.ts';
 import type { Box, Label } from '../../../../model/canvas/geometry.ts';
 import { textWidth } from '../../../../model/canvas/label-placer.ts';
 import { getBars, type BarMark } from '../../../../timeline/marks/bars.ts';

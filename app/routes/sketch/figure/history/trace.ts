@@ -2,7 +2,7 @@
 import { assert } from '../../../../../sim-core/base/assert.ts';
 import { getInt, getItem } from '../../../../../sim-core/base/checked.ts';
 import { buildTrace } from '../../../../../sim-core/formats/exchange/recording/build-trace.ts';
-import type { History } from '../../../../../sim-core/sketches/history/history.ts';
+import type { History } from '../../../../../sim-core/sketches/notation/history.ts';
 import { STEP } from '../../../../../sim-core/trace/annotations.ts';
 import { openTrace, type Trace } from '../../../../../sim-core/trace/trace.ts';
 import { MIN_WIDTH } from '../scene/scene.ts';

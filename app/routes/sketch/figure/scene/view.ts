@@ -1,5 +1,5 @@
 /** What a sketch's figure is asked to show, and the parts of it that the user can choose. */
-import type { Focus } from '../../../../../sim-core/sketches/answer-key.ts';
+import type { Focus } from '../../../../../sim-core/sketches/notation/answer-key.ts';
 import type { Box } from '../../../../model/canvas/geometry.ts';
 
 /** A part of the figure that the user can choose. */

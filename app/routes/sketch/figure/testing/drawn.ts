@@ -1,7 +1,7 @@
 /** What a sketch's picture draws, read back from the painter's calls. */
 import { assert } from 'vitest';
 import { readSketch } from '../../../../../sim-core/sketches/read.ts';
-import type { Sketch } from '../../../../../sim-core/sketches/sketch.ts';
+import type { Sketch } from '../../../../../sim-core/sketches/notation/sketch.ts';
 import { TOKENS, type Palette } from '../../../../model/canvas/palette.ts';
 import { createRecordingBrush } from '../../../../timeline/testing/brush.ts';
 import { layOutSketch } from '../lay-out.ts';

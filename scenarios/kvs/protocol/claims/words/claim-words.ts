@@ -2,7 +2,7 @@
  * Catalogue descriptions of the claims about the KVS and its clients. The contract is checked in
  * `claims.ts`, and notifications in `notification-claims.ts`.
  */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const GUIDE = 'flux-core, KVS guide: consistency';
 const RFC9 = 'Flux RFC 9';

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about lagging ranks, which `follower-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const GUIDE = 'flux-core, KVS guide: consistency';
 

@@ -1,7 +1,7 @@
 /**
  * Descriptions of the claims about a missed root update (`setroot`), which `gap-claims.ts` checks.
  */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 export const WATCHER_NEVER_NOTIFIED: ClaimInfo = {
   name: 'watcher-never-told',

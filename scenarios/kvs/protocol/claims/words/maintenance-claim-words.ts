@@ -1,6 +1,6 @@
 /** Descriptions of the claims about an announcement, which `maintenance-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../../sim-core/checkers/claims/measure.ts';
 
 const GUIDELINE = 'Flux RFC 9, General Guidelines';
 

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about merged commits, which `merge-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 export const NUMBER_GIVEN_TWICE: ClaimInfo = {
   name: 'number-given-twice',

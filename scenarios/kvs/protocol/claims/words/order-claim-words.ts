@@ -1,5 +1,5 @@
 /** Descriptions of the claims about reordered responses, which `order-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const ORDERING_NOTE = 'flux-core, kvs-watch.c: lookup responses can arrive out of order';
 

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about broker crashes, which `outage-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 export const OTHERS_ARE_CUT_OFF: ClaimInfo = {
   name: 'others-are-cut-off',

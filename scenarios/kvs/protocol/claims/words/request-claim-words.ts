@@ -1,5 +1,5 @@
 /** Descriptions of the claims about requests through the KVS, which `request-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const PATTERN = 'Flux RFC 9, KVS request and response, L79–85';
 

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about a key used as a stream, which `stream-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const RFC9 = 'Flux RFC 9, KVS replacement updates, L46–50';
 

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about watched trigger keys, which `trigger-claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const PATTERN = 'Flux RFC 9, Centralize update triggers, L74–77';
 

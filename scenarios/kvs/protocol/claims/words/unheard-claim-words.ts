@@ -1,7 +1,7 @@
 /**
  * Descriptions of the claims about changes that a watcher misses, which `unheard-claims.ts` checks.
  */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 export const WATCH_FLAGS = ['WATCH', 'WATCH_UNIQ', 'WATCH_FULL'] as const;
 

@@ -2,20 +2,20 @@
  * Claims and measures about a service's busy event loop (reactor): which requests wait, and for how
  * long.
  */
-import { getFields } from '../../../../../sim-core/base/fields.ts';
+import { getFields } from '../../../../../sim-core/base/text/fields.ts';
 import type { NodeId } from '../../../../../sim-core/base/names.ts';
-import { count } from '../../../../../sim-core/base/format.ts';
+import { count } from '../../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../../../sim-core/base/time.ts';
 import {
   holds,
   violated,
   type Claim,
   type Judgement,
-} from '../../../../../sim-core/checkers/claim.ts';
-import { createHistoryRecorder } from '../../../../../sim-core/checkers/history.ts';
-import type { Measure, MeasureInfo } from '../../../../../sim-core/checkers/measure.ts';
-import { NEEDS_TIME } from '../../../../../sim-core/checkers/memory.ts';
-import { readFact } from '../../../../../sim-core/checkers/stated.ts';
+} from '../../../../../sim-core/checkers/claims/claim.ts';
+import { createHistoryRecorder } from '../../../../../sim-core/checkers/histories/history.ts';
+import type { Measure, MeasureInfo } from '../../../../../sim-core/checkers/claims/measure.ts';
+import { NEEDS_TIME } from '../../../../../sim-core/checkers/claims/memory.ts';
+import { readFact } from '../../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../../sim-core/trace/event.ts';
 import {
   HEARTBEAT_HEARD_LATE,

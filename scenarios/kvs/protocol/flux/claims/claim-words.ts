@@ -2,8 +2,8 @@
  * Catalogue descriptions of the claims about Flux services and reactors. The checks are in
  * `claims.ts`.
  */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../../sim-core/checkers/claims/measure.ts';
 
 const GUIDELINE = 'Flux RFC 9, General Guidelines, L60–63';
 

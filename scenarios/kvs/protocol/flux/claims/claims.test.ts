@@ -1,7 +1,10 @@
 /** Each claim, holding and violated, on hand-written runs. An event's time is its index, in µs. */
 import { describe, expect, it } from 'vitest';
-import { begins, ends, reports } from '../../../../../sim-core/testing/request-events.ts';
-import { judgeEvents, type EventBuilder } from '../../../../../sim-core/testing/event-builder.ts';
+import { begins, ends, reports } from '../../../../../sim-core/testing/events/request-events.ts';
+import {
+  judgeEvents,
+  type EventBuilder,
+} from '../../../../../sim-core/testing/events/event-builder.ts';
 import {
   heartbeatHeardLate,
   longestSilence,

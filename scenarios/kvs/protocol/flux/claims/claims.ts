@@ -3,14 +3,18 @@
  * any service.
  */
 import type { NodeId } from '../../../../../sim-core/base/names.ts';
-import { count } from '../../../../../sim-core/base/format.ts';
-import { holds, type Claim, type ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
-import { toKeySet } from '../../../../../sim-core/checkers/monitor-state.ts';
+import { count } from '../../../../../sim-core/base/text/format.ts';
+import {
+  holds,
+  type Claim,
+  type ClaimInfo,
+} from '../../../../../sim-core/checkers/claims/claim.ts';
+import { toKeySet } from '../../../../../sim-core/checkers/claims/monitor-state.ts';
 import {
   eachEventually,
   eventually,
 } from '../../../../../sim-core/checkers/progress/eventually.ts';
-import { readFact } from '../../../../../sim-core/checkers/stated.ts';
+import { readFact } from '../../../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../../../sim-core/checkers/waiting/deadlock.ts';
 import { BOTH_CALL, DEADLOCK } from './claim-words.ts';
 

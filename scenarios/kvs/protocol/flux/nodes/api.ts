@@ -2,7 +2,7 @@
  * Messaging API for Flux modules and client programs. Neither uses the network directly. A module
  * calls the broker in its process, and a program calls its client handle.
  */
-import type { PartCall, Payload } from '../../../../../sim-core/kernel/effects.ts';
+import type { PartCall, Payload } from '../../../../../sim-core/kernel/parts/effects.ts';
 import type { Msg, Rpc } from './messages.ts';
 
 // Calls for modules.

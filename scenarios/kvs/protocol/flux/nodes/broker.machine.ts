@@ -26,8 +26,8 @@ import {
   send,
   update,
   when,
-} from '../../../../../sim-core/kernel/machine.ts';
-import type { PartInput } from '../../../../../sim-core/kernel/part.ts';
+} from '../../../../../sim-core/kernel/parts/machine.ts';
+import type { PartInput } from '../../../../../sim-core/kernel/parts/part.ts';
 import * as broken from './disconnects.ts';
 import * as events from './events.ts';
 import type { WireMessage } from './messages.ts';

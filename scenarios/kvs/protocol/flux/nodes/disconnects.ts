@@ -4,7 +4,11 @@
  * services that the client used (`<service>.disconnect`, RFC 6).
  */
 import type { NodeId } from '../../../../../sim-core/base/names.ts';
-import type { Outgoing, PartCall, ReplyEffect } from '../../../../../sim-core/kernel/effects.ts';
+import type {
+  Outgoing,
+  PartCall,
+  ReplyEffect,
+} from '../../../../../sim-core/kernel/parts/effects.ts';
 import { ERRNO, hasFlag, getSender, getService } from './messages.ts';
 import type { Header, Hop, Rpc, WireMessage } from './messages.ts';
 import { withoutClient } from './registering.ts';

@@ -3,7 +3,7 @@
  * down the tree and to subscribers of a topic prefix. Delivery is open loop: there is no
  * acknowledgement or retransmission, and a sequence gap is only logged (`overlay_event_checkseq`).
  */
-import type { Outgoing, PartCall, Payload } from '../../../../../sim-core/kernel/effects.ts';
+import type { Outgoing, PartCall, Payload } from '../../../../../sim-core/kernel/parts/effects.ts';
 import type { Hop, WireMessage } from './messages.ts';
 import {
   getAddress,

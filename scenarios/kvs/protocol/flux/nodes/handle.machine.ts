@@ -25,8 +25,8 @@ import {
   send,
   update,
   when,
-} from '../../../../../sim-core/kernel/machine.ts';
-import type { PartInput } from '../../../../../sim-core/kernel/part.ts';
+} from '../../../../../sim-core/kernel/parts/machine.ts';
+import type { PartInput } from '../../../../../sim-core/kernel/parts/part.ts';
 import * as handle from './handle.ts';
 import { READY, responseType, type WireMessage } from './messages.ts';
 

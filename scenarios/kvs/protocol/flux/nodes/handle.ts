@@ -9,8 +9,8 @@ import type {
   PartCall,
   Payload,
   ReplyEffect,
-} from '../../../../../sim-core/kernel/effects.ts';
-import type { PartInput } from '../../../../../sim-core/kernel/part.ts';
+} from '../../../../../sim-core/kernel/parts/effects.ts';
+import type { PartInput } from '../../../../../sim-core/kernel/parts/part.ts';
 import type { Invocation } from './api.ts';
 import {
   getRequestTopic,

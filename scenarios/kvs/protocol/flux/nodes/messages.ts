@@ -4,7 +4,7 @@
  * diagram labels a message with its topic, and a response as `kvs.commit response`.
  */
 import type { Json } from '../../../../../sim-core/base/json.ts';
-import type { Payload } from '../../../../../sim-core/kernel/effects.ts';
+import type { Payload } from '../../../../../sim-core/kernel/parts/effects.ts';
 
 /** RFC 3 and RFC 6 define the message layer's errors. */
 export { ERRNO, errorName } from '../../../../../sim-core/base/errno.ts';

@@ -12,7 +12,7 @@ import type {
   PartCall,
   Payload,
   ReplyEffect,
-} from '../../../../../sim-core/kernel/effects.ts';
+} from '../../../../../sim-core/kernel/parts/effects.ts';
 import type { LinkChange } from './disconnects.ts';
 import type { WireMessage } from './messages.ts';
 import { isBroker, getAddress, rankName, type Broker, type ModuleRpc } from './rules.ts';

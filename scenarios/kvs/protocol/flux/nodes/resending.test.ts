@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../../../sim-core/base/time.ts';
-import { at } from '../../../../../sim-core/kernel/script.ts';
+import { at } from '../../../../../sim-core/kernel/schedule/script.ts';
 import { runTiny } from '../../../../../sim-core/testing/tiny.ts';
 import { programPart } from '../../../../shared/program/index.ts';
 import { fluxClient, fluxInstance, listen, start } from '../index.ts';

@@ -4,7 +4,7 @@
  * events, which preserves their order. flux-core only logs the gap.
  */
 import { address } from '../../../../../sim-core/base/names.ts';
-import type { Outgoing, Payload } from '../../../../../sim-core/kernel/effects.ts';
+import type { Outgoing, Payload } from '../../../../../sim-core/kernel/parts/effects.ts';
 import { getEvent, isEvent } from './events.ts';
 import type { WireMessage } from './messages.ts';
 import {

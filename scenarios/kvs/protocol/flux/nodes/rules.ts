@@ -8,7 +8,7 @@ import type {
   PartCall,
   Payload,
   ReplyEffect,
-} from '../../../../../sim-core/kernel/effects.ts';
+} from '../../../../../sim-core/kernel/parts/effects.ts';
 import type { Subscription } from './events.ts';
 import type { ForwardedRequest, UsedService } from './disconnects.ts';
 import type { StoredEvent } from './resending.ts';

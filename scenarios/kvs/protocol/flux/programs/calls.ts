@@ -1,6 +1,6 @@
 /** Client program that repeats one call, with a think time before each. */
 import type { Micros } from '../../../../../sim-core/base/time.ts';
-import type { Part } from '../../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../../sim-core/kernel/parts/part.ts';
 import { asks, waits } from '../../../../shared/program/index.ts';
 import { invoke, type Invocation } from '../nodes/api.ts';
 import type { HandleResult } from '../nodes/handle.ts';

@@ -3,7 +3,7 @@
  * automatically. The client has to reconnect, subscribe and watch again, check for missed changes,
  * and retry requests that got no response.
  */
-import type { Part } from '../../../../../sim-core/kernel/part.ts';
+import type { Part } from '../../../../../sim-core/kernel/parts/part.ts';
 import { programPart, type CallFactory, type Program } from '../../../../shared/program/index.ts';
 import { reconnect } from '../nodes/api.ts';
 import { COMMS_ERROR } from '../nodes/handle.ts';

@@ -21,10 +21,19 @@ import {
   open,
   update,
   when,
-} from '../../../../../sim-core/kernel/machine.ts';
-import type { Close, Open, PartCall, Payload } from '../../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../../sim-core/kernel/facts.ts';
-import { definePart, type Part, type PartInput } from '../../../../../sim-core/kernel/part.ts';
+} from '../../../../../sim-core/kernel/parts/machine.ts';
+import type {
+  Close,
+  Open,
+  PartCall,
+  Payload,
+} from '../../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../../sim-core/kernel/parts/facts.ts';
+import {
+  definePart,
+  type Part,
+  type PartInput,
+} from '../../../../../sim-core/kernel/parts/part.ts';
 import { respond, rpc } from '../nodes/api.ts';
 import type { ModuleRequest, Msg, Response } from '../nodes/messages.ts';
 import { rankName } from '../nodes/rules.ts';

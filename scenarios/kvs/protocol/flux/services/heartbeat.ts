@@ -5,8 +5,8 @@
  *   beating (publishes heartbeat.pulse) --period--> beating
  */
 import type { Micros } from '../../../../../sim-core/base/time.ts';
-import { call, defineMachine } from '../../../../../sim-core/kernel/machine.ts';
-import { definePart, type Part } from '../../../../../sim-core/kernel/part.ts';
+import { call, defineMachine } from '../../../../../sim-core/kernel/parts/machine.ts';
+import { definePart, type Part } from '../../../../../sim-core/kernel/parts/part.ts';
 import { publish } from '../nodes/api.ts';
 
 export const PULSE = 'heartbeat.pulse';

@@ -16,10 +16,14 @@ import {
   setTimer,
   update,
   when,
-} from '../../../../../sim-core/kernel/machine.ts';
-import type { KeyedTimer, PartCall } from '../../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../../sim-core/kernel/facts.ts';
-import { definePart, type Part, type PartInput } from '../../../../../sim-core/kernel/part.ts';
+} from '../../../../../sim-core/kernel/parts/machine.ts';
+import type { KeyedTimer, PartCall } from '../../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../../sim-core/kernel/parts/facts.ts';
+import {
+  definePart,
+  type Part,
+  type PartInput,
+} from '../../../../../sim-core/kernel/parts/part.ts';
 import { respond, rpc, subscribe } from '../nodes/api.ts';
 import type { ModuleRequest, Msg, PublishedEvent, Response } from '../nodes/messages.ts';
 import { PULSE } from './heartbeat.ts';

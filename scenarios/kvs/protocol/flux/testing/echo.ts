@@ -7,9 +7,9 @@
  *     echo.count {to}       1, 2 ... and ENODATA; EPROTO if no stream is expected
  *     echo.watch {}         a response for each event `tick`, until it is cancelled
  */
-import { call, defineMachine, update, when } from '../../../../../sim-core/kernel/machine.ts';
-import type { PartCall } from '../../../../../sim-core/kernel/effects.ts';
-import { definePart, type Part } from '../../../../../sim-core/kernel/part.ts';
+import { call, defineMachine, update, when } from '../../../../../sim-core/kernel/parts/machine.ts';
+import type { PartCall } from '../../../../../sim-core/kernel/parts/effects.ts';
+import { definePart, type Part } from '../../../../../sim-core/kernel/parts/part.ts';
 import { ERRNO, respond, getSender, subscribe, type ModuleRequest, type Msg } from '../index.ts';
 import { hasFlag, type PublishedEvent } from '../nodes/messages.ts';
 

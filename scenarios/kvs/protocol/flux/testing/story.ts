@@ -17,8 +17,8 @@
  */
 import type { Json } from '../../../../../sim-core/base/json.ts';
 import { seconds } from '../../../../../sim-core/base/time.ts';
-import type { PartCall, Payload } from '../../../../../sim-core/kernel/effects.ts';
-import type { NodeSpec, Part } from '../../../../../sim-core/kernel/part.ts';
+import type { PartCall, Payload } from '../../../../../sim-core/kernel/parts/effects.ts';
+import type { NodeSpec, Part } from '../../../../../sim-core/kernel/parts/part.ts';
 import {
   runStoryBySecond,
   type Chapter,

@@ -5,7 +5,7 @@
 import { canonical, type Json } from '../../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../../sim-core/base/names.ts';
 import type { Micros } from '../../../../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../../../../sim-core/kernel/event.ts';
+import type { TraceEvent } from '../../../../../sim-core/kernel/events/event.ts';
 import { errorName, type Header } from '../nodes/messages.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Descriptions of the lease claims, which `claims.ts` checks. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const REDIS = 'Redis documentation: Distributed Locks with Redis';
 

@@ -1,7 +1,7 @@
 /** Lease claims on hand-written traces. The order of Redis's grants determines the later owner. */
 import { describe, expect, it } from 'vitest';
-import { reports } from '../../../../../sim-core/testing/request-events.ts';
-import { event, judgeEvents } from '../../../../../sim-core/testing/event-builder.ts';
+import { reports } from '../../../../../sim-core/testing/events/request-events.ts';
+import { event, judgeEvents } from '../../../../../sim-core/testing/events/event-builder.ts';
 import { olderTokenAfterNewer, tokenGrows } from './claims.ts';
 
 const gives = (process) =>

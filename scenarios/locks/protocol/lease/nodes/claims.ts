@@ -1,20 +1,20 @@
 /** Lease claims. They read the facts that the lock holders and the storage report. */
 import { formatRoundedTime } from '../../../../../sim-core/base/time.ts';
-import { holds, violated, type Claim } from '../../../../../sim-core/checkers/claim.ts';
-import { firstBreach } from '../../../../../sim-core/checkers/first-breach.ts';
+import { holds, violated, type Claim } from '../../../../../sim-core/checkers/claims/claim.ts';
+import { firstBreach } from '../../../../../sim-core/checkers/claims/first-breach.ts';
 import {
   projectMap,
   serializeState,
   toKeySet,
   type MonitorState,
-} from '../../../../../sim-core/checkers/monitor-state.ts';
-import { statelessObserver } from '../../../../../sim-core/checkers/observer.ts';
+} from '../../../../../sim-core/checkers/claims/monitor-state.ts';
+import { statelessObserver } from '../../../../../sim-core/checkers/claims/observer.ts';
 import { lostUpdate } from '../../../../../sim-core/checkers/lost-update.ts';
 import {
   eventually,
   judgeMissingEvent,
 } from '../../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../../sim-core/checkers/stated.ts';
+import { toWitness, readFact } from '../../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../../sim-core/trace/event.ts';
 import {
   AN_UPDATE_IS_WRITTEN,

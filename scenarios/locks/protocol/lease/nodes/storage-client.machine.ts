@@ -4,8 +4,14 @@
  */
 import type { Json } from '../../../../../sim-core/base/json.ts';
 import { address, type NodeId } from '../../../../../sim-core/base/names.ts';
-import { call, defineMachine, send, update, when } from '../../../../../sim-core/kernel/machine.ts';
-import type { Outgoing, PartCall } from '../../../../../sim-core/kernel/effects.ts';
+import {
+  call,
+  defineMachine,
+  send,
+  update,
+  when,
+} from '../../../../../sim-core/kernel/parts/machine.ts';
+import type { Outgoing, PartCall } from '../../../../../sim-core/kernel/parts/effects.ts';
 
 type FileRequest = {
   readonly what: 'read' | 'write';

@@ -10,9 +10,9 @@ import {
   reply,
   update,
   when,
-} from '../../../../../sim-core/kernel/machine.ts';
-import type { ReplyEffect } from '../../../../../sim-core/kernel/effects.ts';
-import type { Fact } from '../../../../../sim-core/kernel/facts.ts';
+} from '../../../../../sim-core/kernel/parts/machine.ts';
+import type { ReplyEffect } from '../../../../../sim-core/kernel/parts/effects.ts';
+import type { Fact } from '../../../../../sim-core/kernel/parts/facts.ts';
 
 export type TokenChecks = 'nothing' | 'writes' | 'reads and writes';
 

@@ -8,11 +8,14 @@
  *
  * In a live run, each command is one more turn, which starts without a rest.
  */
-import type { Range } from '../../../../../sim-core/base/integers.ts';
+import type { Range } from '../../../../../sim-core/base/random/integers.ts';
 import { ms } from '../../../../../sim-core/base/time.ts';
-import type { CommandInput, CommandSpecs } from '../../../../../sim-core/kernel/command-spec.ts';
-import type { Fact } from '../../../../../sim-core/kernel/facts.ts';
-import type { Part } from '../../../../../sim-core/kernel/part.ts';
+import type {
+  CommandInput,
+  CommandSpecs,
+} from '../../../../../sim-core/kernel/parts/command-spec.ts';
+import type { Fact } from '../../../../../sim-core/kernel/parts/facts.ts';
+import type { Part } from '../../../../../sim-core/kernel/parts/part.ts';
 import {
   asks,
   programPart,

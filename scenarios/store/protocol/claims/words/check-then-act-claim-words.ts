@@ -1,5 +1,5 @@
 /** Descriptions of the check-then-act claims. The checks are in `check-then-act-claims.ts`. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
 

@@ -2,8 +2,8 @@
  * Descriptions of the claims about an entry store and its clients, as shown in the catalogue. The
  * checks are in `claims.ts` and `update-claims.ts`.
  */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../../sim-core/checkers/claims/measure.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
 

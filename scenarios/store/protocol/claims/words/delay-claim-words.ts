@@ -1,6 +1,6 @@
 /** Descriptions of the claims and measures about clients that act on stale reads. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../../sim-core/checkers/claims/measure.ts';
 
 export const ACTED_ON_AN_OLD_PRICE: ClaimInfo = {
   name: 'acted-on-an-old-price',

@@ -2,7 +2,7 @@
  * Descriptions of the claims about a hive, as shown in the catalogue. The checks are in
  * `hive-claims.ts`.
  */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const PROTOCOL = 'wrpme manual, Network protocol';
 const DISTRIBUTION = 'wrpme manual, Distribution';

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about an entry used as a lock. The checks are in `lock-claims.ts`. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const MANUAL =
   'wrpme manual, Concurrency, L123: to synchronize clients, put fails if the entry exists';

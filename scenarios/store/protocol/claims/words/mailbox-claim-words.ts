@@ -1,5 +1,5 @@
 /** Descriptions of the claims about a mailbox entry. The checks are in `mailbox-claims.ts`. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 export const LETTER_LOST: ClaimInfo = {
   name: 'letter-lost',

@@ -1,6 +1,6 @@
 /** Descriptions of the claims about the execution order of a client's calls. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
-import type { MeasureInfo } from '../../../../../sim-core/checkers/measure.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
+import type { MeasureInfo } from '../../../../../sim-core/checkers/claims/measure.ts';
 
 const MANUAL = 'wrpme manual, Concurrency, Guarantees';
 

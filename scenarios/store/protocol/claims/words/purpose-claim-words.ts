@@ -1,5 +1,5 @@
 /** Description of the claim about producers and a consumer. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 export const EVERY_CHANGE_ARRIVES: ClaimInfo = {
   name: 'every-change-arrives',

@@ -1,5 +1,5 @@
 /** Descriptions of the claims about lost replies. The checks are in `reply-claims.ts`. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
 

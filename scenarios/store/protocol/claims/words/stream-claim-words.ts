@@ -1,5 +1,5 @@
 /** Descriptions of the claims about streams, which are non-atomic reads. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const MANUAL = 'wrpme manual, Streaming, Conflicts';
 

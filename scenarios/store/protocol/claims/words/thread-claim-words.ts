@@ -1,5 +1,5 @@
 /** Descriptions of the claims about threads that share a handle. */
-import type { ClaimInfo } from '../../../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo } from '../../../../../sim-core/checkers/claims/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
 

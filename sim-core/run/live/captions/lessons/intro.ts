@@ -1,5 +1,5 @@
 /** The opening caption of a lesson or a protocol: its setting, which never states the outcome. */
-import { stripMarkup } from '../../../../base/strip-markup.ts';
+import { stripMarkup } from '../../../../base/text/strip-markup.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import type { CaptionText } from '../caption.ts';
 import { breakLines, fitLines } from './lines.ts';

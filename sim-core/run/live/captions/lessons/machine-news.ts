@@ -1,9 +1,9 @@
 /** Captions of a user's XState machines: what each input did to the machine's state. */
-import { getFields } from '../../../../base/fields.ts';
+import { getFields } from '../../../../base/text/fields.ts';
 import { canonical } from '../../../../base/json.ts';
 import type { NodeId } from '../../../../base/names.ts';
-import { formatKey, isOwnKey } from '../../../../base/packed.ts';
-import type { PartReading } from '../../../../kernel/recorder.ts';
+import { formatKey, isOwnKey } from '../../../../conventions/packed.ts';
+import type { PartReading } from '../../../../kernel/events/recorder.ts';
 import type { TraceEvent } from '../../../../trace/event.ts';
 import { formatCommand } from '../../../../trace/faults/phrases.ts';
 import { findTimedActor } from '../../../../trace/user-events.ts';

@@ -4,7 +4,7 @@
  */
 import { canonical } from '../../../../base/json.ts';
 import type { Micros } from '../../../../base/time.ts';
-import type { Verdict } from '../../../../checkers/claim.ts';
+import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import { isInTransit, type TraceEvent } from '../../../../trace/event.ts';
 import { isFaultEvent } from '../../../../trace/faults/event-kinds.ts';
 import { getActor } from '../../../../trace/words/facts.ts';

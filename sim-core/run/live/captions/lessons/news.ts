@@ -1,5 +1,5 @@
 /** News: the events of a lesson that may get a generated caption, and how much each matters. */
-import { getFields } from '../../../../base/fields.ts';
+import { getFields } from '../../../../base/text/fields.ts';
 import { isInTransit, type TraceEvent } from '../../../../trace/event.ts';
 import { isFaultEvent } from '../../../../trace/faults/event-kinds.ts';
 import { describeEvent, describeFate } from '../../../story/event-sentences.ts';

@@ -2,19 +2,19 @@
  * A lesson's story in a live run. The author's sentences describe the unedited run, so they are
  * told only until the first event that differs from that run.
  */
-import { stripMarkup } from '../../../../base/strip-markup.ts';
-import type { Verdict } from '../../../../checkers/claim.ts';
-import { fillSentence } from '../../../../lesson/fill-sentence.ts';
+import { stripMarkup } from '../../../../base/text/strip-markup.ts';
+import type { Verdict } from '../../../../checkers/claims/claim.ts';
+import { fillSentence } from '../../../../lesson/words/fill-sentence.ts';
 import type { Beat } from '../../../../lesson/lesson.ts';
 import { watchStory, type StoryWatcher } from '../../../../lesson/story.ts';
 import { withoutEdits } from '../../../../spec/spec.ts';
 import { isLeftOpen, type TraceEvent } from '../../../../trace/event.ts';
-import { getStory, runUnedited } from '../../../display-run.ts';
+import { getStory, runUnedited } from '../../../display/display-run.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { usesBeatField } from '../../../story/authored.ts';
 import type { WatchedRun } from '../../../story/beat.ts';
 import { isSameEvent } from '../../../story/unchanged.ts';
-import { canFailEarly } from '../../pending.ts';
+import { canFailEarly } from '../../../pending.ts';
 
 export interface ScriptLine {
   readonly event: number;

@@ -1,6 +1,6 @@
 /** Verdicts in a lesson's captions: the cause of a finding, and the end of a run without one. */
-import { count } from '../../../../base/format.ts';
-import type { Verdict } from '../../../../checkers/claim.ts';
+import { count } from '../../../../base/text/format.ts';
+import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { toClause } from '../../../story/beat.ts';
 import { rankVerdicts } from '../../../story/verdicts.ts';
