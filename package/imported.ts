@@ -4,9 +4,9 @@
  */
 import type { Protocol } from '../sim-core/authoring/api/protocol.ts';
 import type { Program } from '../sim-core/authoring/program/program.ts';
-import { clone } from '../sim-core/authoring/runtime/clone.ts';
-import { createProgram } from '../sim-core/authoring/runtime/create-program.ts';
-import { readNow, readRandom } from '../sim-core/authoring/runtime/globals.ts';
+import { clone } from '../sim-core/authoring/runtime/environment/clone.ts';
+import { createProgram } from '../sim-core/authoring/loader/create-program.ts';
+import { readNow, readRandom } from '../sim-core/authoring/runtime/environment/globals.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
 import { createLoopFinder } from '../sim-core/authoring/source/imported-loops.ts';
 import { createImportedTest } from '../sim-core/authoring/source/limits/read-code.ts';

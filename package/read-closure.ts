@@ -2,7 +2,7 @@
  * Reads the variables of a function's closure, such as the constants of its module. Only a debugger
  * can do that, so this uses Node's inspector, within this thread and without a port.
  */
-import type { ClosureReader } from '../sim-core/authoring/runtime/closures.ts';
+import type { ClosureReader } from '../sim-core/authoring/runtime/texts/closures.ts';
 
 interface Remote {
   readonly objectId?: string;

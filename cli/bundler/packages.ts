@@ -52,7 +52,7 @@ export class PackageImports {
     return key;
   }
 
-  /** `only` (`runtime/packages.ts`) marks an object that lacks some exports. */
+  /** `only` (`runtime/environment/packages.ts`) marks an object that lacks some exports. */
   #writeExports(path: string, names: readonly ImportedName[] | null): string {
     if (names === null) {
       this.#statements.push(`const all${this.#fields.length} = require(${quote(`./${path}`)});`);

@@ -1,5 +1,5 @@
 /** Selects what a link carries: the used parts of the imported files, and of their packages. */
-import { PRUNED } from '../../sim-core/authoring/source/usage/edits.ts';
+import { PRUNED } from '../../sim-core/authoring/source/unread-edits.ts';
 import type { InputFile } from '../../sim-core/authoring/source/usage/project.ts';
 import { hashText } from '../../sim-core/base/hash.ts';
 import { FAILED } from '../../sim-core/conventions/machine-file.ts';

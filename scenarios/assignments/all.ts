@@ -1,6 +1,6 @@
 /** The built-in assignments. Each is a file in `protocols/` that calls `sim.assignment`. */
 import type { Program } from '../../sim-core/authoring/program/program.ts';
-import { createProgram } from '../../sim-core/authoring/runtime/create-program.ts';
+import { createProgram } from '../../sim-core/authoring/loader/create-program.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Assignment } from '../../sim-core/conventions/assignment.ts';
 import causalBroadcast from './protocols/causal-broadcast.ts';

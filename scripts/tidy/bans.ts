@@ -38,12 +38,12 @@ function isInScope({ scope }: Ban, path: string, source: string, index: number):
 const LOADERS = /^scenarios\/(?:challenges\/|live\/)?load\.ts$/;
 
 /** These files name the banned APIs in order to ban them in a user's protocol. */
-const GLOBALS_GUARD = 'sim-core/authoring/runtime/globals.ts';
+const GLOBALS_GUARD = 'sim-core/authoring/runtime/environment/globals.ts';
 
 /** The second file only disarms the actors that a user's file creates. */
 const ACTOR_FILES = [
   'sim-core/kernel/parts/stepper.ts',
-  'sim-core/authoring/runtime/machine-imports.ts',
+  'sim-core/authoring/runtime/environment/failed-imports.ts',
 ];
 const SYNTAX_GUARD = 'sim-core/authoring/source/compile.ts';
 

@@ -8,7 +8,7 @@ import type { TraceEvent } from './event.ts';
 /** The timers of a script. */
 export const SLEEP_TIMER = 'sleep';
 const WAIT_TIMER = 'wait timeout';
-/** Follows an actor's name in the name of its timer (`authoring/runtime/machine-bindings.ts`). */
+/** Follows an actor's name in the name of its timer (`authoring/xstate/runtime/bindings.ts`). */
 const RESULT_SUFFIX = ' result';
 
 /** Formats an operation with its arguments: `put (key: x, value: 1)`. */

@@ -3,7 +3,7 @@ import type { AnyNode, Identifier } from 'acorn';
 import { isPrimitive, NULLISH } from '../../../sim-core/authoring/source/flow/cell.ts';
 import { isEnvironment } from '../../../sim-core/authoring/source/flow/expressions.ts';
 import type { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
-import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
+import { listChildren } from '../../../sim-core/authoring/syntax/tree.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
 import { tryConstant } from './try-constant.ts';
 

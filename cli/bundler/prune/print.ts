@@ -1,7 +1,7 @@
 /** Prints the parts of a file that are in use, without comments. Every line keeps its number. */
 import type { AnyNode, AssignmentExpression, ExportNamedDeclaration, Token } from 'acorn';
-import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
-import { canHaveGap, PLACEHOLDERS } from '../../../sim-core/authoring/source/usage/edits.ts';
+import { listChildren } from '../../../sim-core/authoring/syntax/tree.ts';
+import { canHaveGap, PLACEHOLDERS } from '../../../sim-core/authoring/source/unread-edits.ts';
 import { JSX } from '../../../sim-core/authoring/source/usage/parse.ts';
 import {
   getSpecifier,

@@ -4,7 +4,7 @@
  */
 import type { AnyNode } from 'acorn';
 import { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
-import { EXPORTS, type Gap } from '../../../sim-core/authoring/source/usage/edits.ts';
+import { EXPORTS, type Gap } from '../../../sim-core/authoring/source/unread-edits.ts';
 import { JSON_START } from '../../../sim-core/authoring/source/usage/parse.ts';
 import { Project, type InputFile } from '../../../sim-core/authoring/source/usage/project.ts';
 import {

@@ -5,7 +5,7 @@
 import { createContext, runInContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkEdit, PRUNED } from '../../../sim-core/authoring/source/usage/edits.ts';
+import { checkEdit, PRUNED } from '../../../sim-core/authoring/source/unread-edits.ts';
 import { byDepth } from '../../../sim-core/testing/depth.ts';
 import { pruneFiles } from './prune.ts';
 

@@ -5,7 +5,7 @@
 import type { AnyNode } from 'acorn';
 import { isEnvironment } from '../../../sim-core/authoring/source/flow/expressions.ts';
 import type { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
-import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
+import { listChildren } from '../../../sim-core/authoring/syntax/tree.ts';
 
 /** Constants can build on each other, so each is evaluated once. */
 const VALUES = new WeakMap<AnyNode, unknown>();

@@ -5,7 +5,7 @@
 import type { AnyNode } from 'acorn';
 import { Use } from '../../../sim-core/authoring/source/flow/cell.ts';
 import type { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
-import { listChildren, walk } from '../../../sim-core/authoring/source/tree.ts';
+import { listChildren, walk } from '../../../sim-core/authoring/syntax/tree.ts';
 import type { SourceFile } from '../../../sim-core/authoring/source/usage/source-file.ts';
 import { isSetter } from '../../../sim-core/authoring/source/usage/syntax.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';

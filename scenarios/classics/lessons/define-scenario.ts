@@ -1,7 +1,7 @@
 /** The scenario of a classic. It runs as a user's file does, but always has a deadline. */
 import type { Protocol } from '../../../sim-core/authoring/api/protocol.ts';
 import type { Program } from '../../../sim-core/authoring/program/program.ts';
-import { createProgram } from '../../../sim-core/authoring/runtime/create-program.ts';
+import { createProgram } from '../../../sim-core/authoring/loader/create-program.ts';
 import { assembleScenario } from '../../../sim-core/authoring/scenario/assemble-scenario.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ok } from '../../../sim-core/base/result.ts';

@@ -7,9 +7,9 @@ import { realm } from '../../conventions/realm.ts';
 import { err, ok, toProblem, type Result } from '../../base/result.ts';
 import { listWriters } from '../engines/field-writers.ts';
 import type { Build, ClaimSource, KeepingCopy } from '../program/program.ts';
-import { toModule } from '../runtime/compiled-module.ts';
-import { createProgram } from '../runtime/create-program.ts';
-import { guards } from '../runtime/guards.ts';
+import { toModule } from '../loader/compiled-module.ts';
+import { createProgram } from '../loader/create-program.ts';
+import { guards } from '../runtime/environment/guards.ts';
 import { READS, type GuestRequest, type Reader } from './sandbox.ts';
 
 /**

@@ -10,8 +10,8 @@ import type { Build, ClaimSource, Evaluation, Program, Setup } from '../program/
 import type { KeepingCopy, KeptChanges } from '../program/program.ts';
 import { failStep, MAX_SENTENCE_LENGTH, MAX_WRITERS } from '../program/program.ts';
 import { parseDescription, type Description } from './parse-declaration.ts';
-import { createCallParser } from './parse-machine.ts';
-import { createStepParser } from './parse-step.ts';
+import { createCallParser } from '../xstate/parse-machine.ts';
+import { createStepParser } from '../replies/parse-step.ts';
 import { READS, type GuestRequest, type Reader, type Sandbox } from './sandbox.ts';
 import {
   CALLERS,
@@ -24,7 +24,7 @@ import {
   PROBLEM,
   toPrintable,
   type Schema,
-} from './schemas.ts';
+} from '../replies/schemas.ts';
 
 export function createIsolatedProgram(sandbox: Sandbox, hasPackages: boolean): Result<Program> {
   const connect = (setup: Setup, session?: object): Ask => {

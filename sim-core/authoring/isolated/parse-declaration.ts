@@ -14,10 +14,10 @@ import type { Declaration } from '../program/declaration.ts';
 import { describeError } from '../program/errors.ts';
 import { MAX_ROUNDS } from '../program/fault-rounds.ts';
 import { MAX_STORY_STEPS } from '../program/lesson.ts';
-import { checkBudgets } from '../runtime/declare-checks.ts';
-import { findConflict } from '../runtime/declare-faults.ts';
-import { LESSON, QUESTION, STEP } from './parse-lesson.ts';
-import { canCreateMachine, MACHINE, MAX_EVENT_TYPES } from './parse-machine.ts';
+import { checkBudgets } from '../runtime/declare/checks.ts';
+import { findConflict } from '../runtime/declare/faults.ts';
+import { LESSON, QUESTION, STEP } from '../replies/parse-lesson.ts';
+import { canCreateMachine, MACHINE, MAX_EVENT_TYPES } from '../xstate/parse-machine.ts';
 import {
   ARGUMENTS,
   CHANCE,
@@ -30,8 +30,16 @@ import {
   NAME,
   PROBLEM,
   TIMER,
-} from './schemas.ts';
-import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
+} from '../replies/schemas.ts';
+import {
+  object,
+  parseReply,
+  range,
+  refuse,
+  TITLE,
+  toPrintable,
+  type Schema,
+} from '../replies/schemas.ts';
 
 export interface Description {
   readonly title: string;

@@ -131,7 +131,7 @@ export interface MachineRequest {
   readonly event: Input;
   /** The invoked actor that the function belongs to, such as `order/payment`. */
   readonly actor?: string;
-  /** The reference to that actor, if it is not its name (`scenario/machine/directory.ts`). */
+  /** The reference to that actor, if it is not its name (`xstate/actors/directory.ts`). */
   readonly self?: string;
   /** The references to the running actors that have a `systemId`, oldest first. */
   readonly system?: readonly (readonly [systemId: string, reference: string])[];
@@ -197,7 +197,7 @@ export const SAVED_FIELD = '$saved';
 
 /**
  * In a context or a parcel, lists the objects that something else on the node also holds. Copies
- * with the same label are one object (`runtime/machine-sharing.ts`).
+ * with the same label are one object (`xstate/runtime/sharing.ts`).
  */
 export const LINKS_FIELD = '$links';
 

@@ -6,7 +6,7 @@ import { isInputType } from '../../kernel/parts/stepper.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { show } from './show.ts';
+import { show } from './environment/show.ts';
 
 export const MILLION = 1_000_000;
 const MAX_NAME_LENGTH = 40;

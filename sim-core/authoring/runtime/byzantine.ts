@@ -5,10 +5,10 @@ import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';
 import { packBody } from './arguments.ts';
-import { show } from './show.ts';
+import { show } from './environment/show.ts';
 import { chooseSilently, MAX_OPTIONS } from './choices.ts';
 import { addDrawing, toText } from './draw.ts';
-import { current, unpackBody } from './faithful/keeper.ts';
+import { current, unpackBody } from './keeper.ts';
 
 /** Decides whether a node that starts is a traitor. The ghost field hides that from its code. */
 export function chooseLoyalty(activation: Activation): void {

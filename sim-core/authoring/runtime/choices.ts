@@ -8,7 +8,7 @@ import { pack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';
 import { MILLION, toChance, toOptions, toTitle } from './arguments.ts';
-import { show } from './show.ts';
+import { show } from './environment/show.ts';
 
 export const MAX_OPTIONS = 1000;
 const MAX_NAME_LENGTH = 120;

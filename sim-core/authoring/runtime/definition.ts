@@ -11,9 +11,9 @@ import { suggestName, UsageError } from '../program/errors.ts';
 import type { LoopFinder } from '../program/loops.ts';
 import { matchesType, type MachineDeclaration } from '../program/machine.ts';
 import type { ClaimSource, ForeignRole } from '../program/program.ts';
-import type { ClosureReader } from './closures.ts';
+import type { ClosureReader } from './texts/closures.ts';
 import { toList } from './arguments.ts';
-import { show } from './show.ts';
+import { show } from './environment/show.ts';
 import { canWaitFor, type Waits } from './waits.ts';
 import type { NodeView } from '../../kernel/events/system-view.ts';
 

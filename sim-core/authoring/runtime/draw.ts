@@ -6,7 +6,7 @@ import { formatData, pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';
 import { toList, toOptions, toRange, toTitle } from './arguments.ts';
-import { show } from './show.ts';
+import { show } from './environment/show.ts';
 import { resolveNodes } from './definition.ts';
 
 const MAX_VALUE_LENGTH = 60;

@@ -3,10 +3,10 @@ import type { History } from '../api/history.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { MAX_SENTENCE_LENGTH, type ClaimSource, type Evaluation } from '../program/program.ts';
 import { toOneLine } from './arguments.ts';
-import { show } from './show.ts';
-import { caught } from './caught-refusals.ts';
+import { show } from './environment/show.ts';
+import { caught } from './environment/caught-refusals.ts';
 import type { ClaimDefinition, Definition, Reading } from './definition.ts';
-import { guards } from './guards.ts';
+import { guards } from './environment/guards.ts';
 import { findPosition, readHistory } from './read-history.ts';
 import { readState } from './read-system.ts';
 

@@ -4,7 +4,7 @@
  */
 import { ignoreReads } from '../program/call-id-reads.ts';
 import { isReference, listEntries } from './faithful/entries.ts';
-import type { PackageState } from './package-state.ts';
+import type { PackageState } from './memory/package-state.ts';
 
 /** `path` has the role, the field of its state, and a slash for each level. */
 type Part = readonly [object: object, path: string, values: readonly unknown[]];

@@ -11,7 +11,7 @@ import type { Activation, MessageData } from './activation.ts';
 import { toEventType } from './arguments.ts';
 import { chooseBody, copyBody } from './byzantine.ts';
 import { canTake, resolveNodes } from './definition.ts';
-import { unpackBody } from './faithful/keeper.ts';
+import { unpackBody } from './keeper.ts';
 
 export interface Outgoing {
   readonly type: unknown;

@@ -11,8 +11,8 @@ import { suggestName, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
 import type { Activation } from './activation.ts';
 import { isRecord, toName } from './arguments.ts';
-import { show } from './show.ts';
-import { current } from './faithful/keeper.ts';
+import { show } from './environment/show.ts';
+import { current } from './keeper.ts';
 
 const KIND_NAMES: Readonly<Record<ValueKind, string>> = {
   anything: 'any value',

@@ -1,8 +1,8 @@
 /** Tells which calls change the memory of packages, in a copy that keeps such changes. */
 import { MAX_WRITERS, type KeptChanges } from '../program/program.ts';
-import { guards } from './guards.ts';
+import { guards } from './environment/guards.ts';
 import { HeldObjects } from './held-objects.ts';
-import type { PackageState, Slot } from './package-state.ts';
+import type { PackageState, Slot } from './memory/package-state.ts';
 
 export class PackageChanges {
   private isKeeping = true;

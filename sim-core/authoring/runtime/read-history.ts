@@ -3,7 +3,7 @@ import { compareNames } from '../../base/names.ts';
 import type { History, HistoryOperation, Mark } from '../api/history.ts';
 import { UsageError } from '../program/errors.ts';
 import type { ClaimSource, MarkData, OperationData, VectorClock } from '../program/program.ts';
-import { unpackBody } from './faithful/keeper.ts';
+import { unpackBody } from './keeper.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { toMilliseconds } from './read-system.ts';
 

@@ -11,9 +11,9 @@ import { toBody } from '../program/payload.ts';
 import { isTraitor } from '../program/program.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
 import { createFieldGuard } from './field-guard.ts';
-import { guards } from './guards.ts';
+import { guards } from './environment/guards.ts';
 import { arrangeFields } from './state-fields.ts';
-import { current, getExact, unpackBody } from './faithful/keeper.ts';
+import { current, getExact, unpackBody } from './keeper.ts';
 
 /** Thrown if a claim reads a time during model checking. */
 const TIME_IS_UNKNOWN = new UsageError('The model checker has no time.');

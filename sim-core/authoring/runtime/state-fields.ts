@@ -17,9 +17,9 @@ import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { readField } from '../program/instances.ts';
 import { isRecord } from './arguments.ts';
-import { show } from './show.ts';
+import { show } from './environment/show.ts';
 import type { RoleDefinition } from './definition.ts';
-import { INITIAL_STATES } from './faithful/keeper.ts';
+import { INITIAL_STATES } from './keeper.ts';
 import { KEYS_FIELD } from '../program/machine.ts';
 import { setEntries, type Entry } from './faithful/entries.ts';
 

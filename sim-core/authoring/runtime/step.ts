@@ -15,9 +15,9 @@ import { failStep, GHOST_FIELD, PROBE, RESTART, RUNTIME_FIELD, START } from '../
 import type { StepReply, StepRequest, WaitReport } from '../program/program.ts';
 import { Activation, type Ghost, type Site } from './activation.ts';
 import { chooseLoyalty } from './byzantine.ts';
-import { caught, throwCaught } from './caught-refusals.ts';
+import { caught, throwCaught } from './environment/caught-refusals.ts';
 import type { UserFunction } from './definition.ts';
-import { guards } from './guards.ts';
+import { guards } from './environment/guards.ts';
 import { receiveMessage, unpackMessage } from './messages.ts';
 import { addNote, runHandler } from './node.ts';
 import { findChanges, resumeScript, startCommand, startScript } from './script.ts';

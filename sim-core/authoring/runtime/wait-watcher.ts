@@ -10,7 +10,7 @@ import type { Activation } from './activation.ts';
 import { resolveNodes } from './definition.ts';
 import { isSent } from './sent-types.ts';
 import type { Wait } from './script-node.ts';
-import { guards, type LoopWatcher } from './guards.ts';
+import { guards, type LoopWatcher } from './environment/guards.ts';
 
 /** The current iteration of a loop, or the round of a `repeat`. */
 interface Iteration {

@@ -10,13 +10,13 @@ import { isInputType } from '../../kernel/parts/stepper.ts';
 import { maySend, omitParameters } from '../program/loops.ts';
 import { MAX_MENTIONS } from '../program/declaration.ts';
 import { readList, readTexts, tokenize, toText, type Tokens } from '../program/tokens.ts';
-import { Closures, type ClosureReader } from './closures.ts';
+import { Closures, type ClosureReader } from './texts/closures.ts';
 import type { RoleDefinition } from './definition.ts';
-import { guards } from './guards.ts';
-import { staysInText } from './node-parameter.ts';
-import { omitUnusedHelpers } from './unused-helpers.ts';
-import { inlineConstants } from './text-constants.ts';
-import { listMentioned, listMisspelt } from './type-mentions.ts';
+import { guards } from './environment/guards.ts';
+import { staysInText } from './texts/node-parameter.ts';
+import { omitUnusedHelpers } from './texts/unused-helpers.ts';
+import { inlineConstants } from './texts/text-constants.ts';
+import { listMentioned, listMisspelt } from './texts/type-mentions.ts';
 
 export interface Waits {
   /** The types that the text names in a wait, or as the reply to a call. */

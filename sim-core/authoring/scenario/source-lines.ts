@@ -5,7 +5,7 @@ import { runCluster } from '../../run/run.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { EventKind, TraceEvent } from '../../trace/event.ts';
 import type { StepReply } from '../program/program.ts';
-import type { LineTracer } from './cluster.ts';
+import type { LineTracer } from './cluster/cluster.ts';
 
 const EVENT_KINDS: Partial<Record<Effect['type'], EventKind>> = {
   send: 'send',

@@ -9,9 +9,9 @@ import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { runCluster } from '../../run/run.ts';
 import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import type { Build } from '../program/program.ts';
-import { RestWatcher } from './at-rest.ts';
-import { createCluster } from './cluster.ts';
-import { describeWaitingScripts } from './explain-result.ts';
+import { RestWatcher } from './claims/at-rest.ts';
+import { createCluster } from './cluster/cluster.ts';
+import { describeWaitingScripts } from './claims/explain-result.ts';
 
 /** Returns the warning for the first seed that stalls. */
 export function findStall(build: Build, seeds: readonly number[]): string | null {

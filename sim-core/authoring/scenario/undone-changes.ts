@@ -3,7 +3,7 @@ import type { Problem } from '../../base/result.ts';
 import { standardStepper } from '../../kernel/parts/stepper.ts';
 import { runCluster } from '../../run/run.ts';
 import type { Build } from '../program/program.ts';
-import { createCluster } from './cluster.ts';
+import { createCluster } from './cluster/cluster.ts';
 
 const MAX_SEEDS = 10;
 

@@ -13,7 +13,7 @@ import { runCluster } from '../../run/run.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { WAIT_TIMER, type Build } from '../program/program.ts';
-import { createCluster } from './cluster.ts';
+import { createCluster } from './cluster/cluster.ts';
 import { describeLine } from '../../base/source-line.ts';
 
 /** The first seeds always run. The others run only while a warning remains. */

@@ -4,7 +4,7 @@
  * That matters only if the comparator never returns 0, and ranks different strings alike.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
-import { getProperty, unwrap, walk } from './tree.ts';
+import { getProperty, unwrap, walk } from '../syntax/tree.ts';
 
 export function mayCompareCopies({ params, body }: FunctionNode): boolean {
   const names = params.flatMap((one) => (one.type === 'Identifier' ? one.name : []));

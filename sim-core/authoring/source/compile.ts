@@ -6,7 +6,7 @@
 import type { AnyNode, Function as FunctionNode, TryStatement } from 'acorn';
 import { usesMachine } from '../../conventions/machine-file.ts';
 import { UsageError } from '../program/errors.ts';
-import { PARAMETERS } from '../runtime/compiled-module.ts';
+import { PARAMETERS } from '../loader/compiled-module.ts';
 import { CAUGHT, GUARDS } from '../program/compiled-names.ts';
 import { addEngineGuards } from './engine-guards.ts';
 import { markFixedWaits } from './fixed-waits.ts';
@@ -19,12 +19,12 @@ import {
   provideGlobal,
   replaceMeta,
   takesHandler,
-} from './machine-files.ts';
+} from '../xstate/machine-files.ts';
 import { keepOutcomeOrder } from './outcome-order.ts';
-import { describeAsync, parseSource, type FileOptions } from './parse.ts';
-import { insert, listChildren, listNames, type Insertion } from './tree.ts';
+import { describeAsync, parseSource, type FileOptions } from '../syntax/parse.ts';
+import { insert, listChildren, listNames, type Insertion } from '../syntax/tree.ts';
 
-/** Returns a function expression (`runtime/compiled-module.ts`), or throws a `UsageError`. */
+/** Returns a function expression (`loader/compiled-module.ts`), or throws a `UsageError`. */
 export function compileFile(source: string, options: FileOptions): string {
   const { code, tree } = parseSource(source, options);
   const hasMachine = !options.isPackage && usesMachine(source);
@@ -114,7 +114,7 @@ function runsLater(node: AnyNode, parent: AnyNode | null): boolean {
   return 'params' in node && !(parent?.type === 'CallExpression' && parent.callee === node);
 }
 
-/** Reports each error that a `catch` or a `finally` may swallow (`runtime/caught-refusals.ts`). */
+/** Reports each error that a `catch` or a `finally` may swallow (`runtime/environment/caught-refusals.ts`). */
 function reportCaught(node: TryStatement, isPackage: boolean): [Insertion, Insertion][] {
   const { block, handler, finalizer } = node;
   const report = `catch(${CAUGHT}){throw ${GUARDS}.noteCaught(${CAUGHT},${isPackage})}`;

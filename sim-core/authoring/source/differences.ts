@@ -5,10 +5,10 @@
 import type { AnyNode } from 'acorn';
 import { STANDARD_GLOBALS } from '../engines/scope.ts';
 import { CAUGHT, GUARDS } from '../program/compiled-names.ts';
-import { REPLACED_GLOBALS } from '../runtime/globals.ts';
+import { REPLACED_GLOBALS } from '../runtime/environment/globals.ts';
 import { mayCompareCopies } from './comparators.ts';
 import type { CompiledFile, CompiledSource } from './link.ts';
-import { getProperty, isWritten, parseCompiled, unwrap, walk, type Path } from './tree.ts';
+import { getProperty, isWritten, parseCompiled, unwrap, walk, type Path } from '../syntax/tree.ts';
 
 const toSet = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/));
 

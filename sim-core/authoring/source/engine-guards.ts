@@ -4,7 +4,7 @@
  */
 import type { AnyNode, CallExpression, Class, Function as FunctionNode } from 'acorn';
 import { GUARDS } from '../program/compiled-names.ts';
-import { MAX_CALL_DEPTH } from '../runtime/guards.ts';
+import { MAX_CALL_DEPTH } from '../runtime/environment/guards.ts';
 import {
   getProperty,
   insert,
@@ -14,12 +14,12 @@ import {
   walk,
   type Insertion,
   type Path,
-} from './tree.ts';
+} from '../syntax/tree.ts';
 
 type ToLine = (line: number) => number;
 
 /**
- * @param compiled the text of a function expression (`runtime/compiled-module.ts`)
+ * @param compiled the text of a function expression (`loader/compiled-module.ts`)
  * @param toLine null to watch no state
  */
 export function addEngineGuards(compiled: string, toLine: ToLine | null): string {

@@ -5,8 +5,8 @@
  */
 import type { AnyNode, CallExpression } from 'acorn';
 import { GUARDS } from '../program/compiled-names.ts';
-import type { FileOptions } from './parse.ts';
-import { getProperty, listNames, walk, type Insertion, type Path } from './tree.ts';
+import type { FileOptions } from '../syntax/parse.ts';
+import { getProperty, listNames, walk, type Insertion, type Path } from '../syntax/tree.ts';
 
 interface Binding {
   readonly name: string;

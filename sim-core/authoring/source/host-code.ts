@@ -4,9 +4,9 @@
  */
 import { createScope, isHostGlobal, STANDARD_GLOBALS, type HostScope } from '../engines/scope.ts';
 import { findLine } from '../program/errors.ts';
-import { PARAMETERS, SOURCE_FILE, toModule, type Compiled } from '../runtime/compiled-module.ts';
-import type { ProtocolModule } from '../runtime/create-program.ts';
-import { insert, parseCompiled, walk, type Insertion } from './tree.ts';
+import { PARAMETERS, SOURCE_FILE, toModule, type Compiled } from '../loader/compiled-module.ts';
+import type { ProtocolModule } from '../loader/create-program.ts';
+import { insert, parseCompiled, walk, type Insertion } from '../syntax/tree.ts';
 
 /** @param words the words of the compiled code */
 export function toHostModule(compiled: string, words: ReadonlySet<string>): ProtocolModule {

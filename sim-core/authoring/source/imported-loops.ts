@@ -5,9 +5,9 @@
 import type { AnyNode } from 'acorn';
 import type { LoopFinder, UnguardedLoop } from '../program/loops.ts';
 import { readTexts, tokenize } from '../program/tokens.ts';
-import type { ClosureReader } from '../runtime/closures.ts';
+import type { ClosureReader } from '../runtime/texts/closures.ts';
 import { isLoop, readLoopKind } from './loop-kinds.ts';
-import { getProperty, parseFunction, walk, type Path } from './tree.ts';
+import { getProperty, parseFunction, walk, type Path } from '../syntax/tree.ts';
 
 /** This keeps the walk out of the depths of a package. */
 const MAX_DEPTH = 4;

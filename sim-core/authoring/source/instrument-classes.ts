@@ -5,7 +5,7 @@
  */
 import type { AnyNode, Class, Function as FunctionNode, PropertyDefinition } from 'acorn';
 import { GUARDS } from '../program/compiled-names.ts';
-import type { Insertion } from './tree.ts';
+import type { Insertion } from '../syntax/tree.ts';
 
 /** The insertions that come before those of a node's children, and those that come after them. */
 type Wrapping = readonly [opening: readonly Insertion[], closing: readonly Insertion[]];

@@ -7,14 +7,14 @@ import { findSizeError, MAIN, splitSource } from '../../spec/protocol-source.ts'
 import type { Carried, CarriedFile } from '../../spec/protocol-source.ts';
 import { readCarried } from '../../spec/read-carried.ts';
 import { describeError, listLines, type LineOrigins } from '../program/errors.ts';
-import { SOURCE_FILE } from '../runtime/compiled-module.ts';
-import { GLOBAL_NAMES, type Layout } from '../runtime/modules.ts';
+import { SOURCE_FILE } from '../loader/compiled-module.ts';
+import { GLOBAL_NAMES, type Layout } from '../runtime/environment/modules.ts';
 import { compileFile } from './compile.ts';
-import type { FileOptions } from './parse.ts';
-import { checkEdit } from './usage/edits.ts';
+import type { FileOptions } from '../syntax/parse.ts';
+import { checkEdit } from './unread-edits.ts';
 
 export interface CompiledSource {
-  /** An expression whose value is a `Compiled` (`runtime/compiled-module.ts`). */
+  /** An expression whose value is a `Compiled` (`loader/compiled-module.ts`). */
   readonly script: string;
   /** The script's name in stack traces. */
   readonly name: string;

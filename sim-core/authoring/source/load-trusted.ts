@@ -8,8 +8,8 @@ import { getOldRules, packCode, type OldRules } from '../../spec/protocol-code.t
 import { withBuiltIns } from '../engines/built-ins.ts';
 import { describeError } from '../program/errors.ts';
 import type { Program } from '../program/program.ts';
-import { createProgram } from '../runtime/create-program.ts';
-import { guards } from '../runtime/guards.ts';
+import { createProgram } from '../loader/create-program.ts';
+import { guards } from '../runtime/environment/guards.ts';
 import { createScenario } from '../scenario/create-scenario.ts';
 import { findDifference } from './differences.ts';
 import { hostReportsLines, toHostModule } from './host-code.ts';

@@ -2,7 +2,7 @@
 import type { AnyNode } from 'acorn';
 import { GUARDS } from '../program/compiled-names.ts';
 import { isLoop, isTrue, readLoopKind } from './loop-kinds.ts';
-import { isNode, type Insertion } from './tree.ts';
+import { isNode, type Insertion } from '../syntax/tree.ts';
 
 /** Returns the insertions before and after those of the node's children. */
 export function guardLoop(

@@ -2,7 +2,7 @@
 import type { AnyNode } from 'acorn';
 import { classifyLoop, type LoopKind } from '../program/loops.ts';
 import { tokenize, type Tokens } from '../program/tokens.ts';
-import { isNode, walk } from './tree.ts';
+import { isNode, walk } from '../syntax/tree.ts';
 
 export function isLoop({ type }: AnyNode): boolean {
   return /^(?:For|ForIn|ForOf|While|DoWhile)Statement$/.test(type);

@@ -3,7 +3,7 @@
  * before all others, so each gets a leading space, which `sim.question` removes.
  */
 import type { AnyNode } from 'acorn';
-import { getProperty, unwrap, type Insertion } from './tree.ts';
+import { getProperty, unwrap, type Insertion } from '../syntax/tree.ts';
 
 export function keepOutcomeOrder(node: AnyNode): Insertion[] {
   if (node.type !== 'CallExpression' || getProperty(node.callee) !== 'question') return [];

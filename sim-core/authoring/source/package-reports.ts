@@ -1,10 +1,10 @@
 /**
- * Adds the reports that show a step's changes to packages (`runtime/package-state.ts`): each
+ * Adds the reports that show a step's changes to packages (`runtime/memory/package-state.ts`): each
  * variable that a package's closure may keep, and each object whose field any code writes. Every
  * line keeps its number.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
-import { PARAMETERS } from '../runtime/compiled-module.ts';
+import { PARAMETERS } from '../loader/compiled-module.ts';
 import { GUARDS } from '../program/compiled-names.ts';
 import type { CompiledSource } from './link.ts';
 import {
@@ -15,7 +15,7 @@ import {
   walk,
   type Insertion,
   type Path,
-} from './tree.ts';
+} from '../syntax/tree.ts';
 
 /** By name: true if the code assigns to the variable. */
 type Uses = Map<string, boolean>;

@@ -6,9 +6,9 @@
 import { combinePrograms } from '../../authoring/program/combine.ts';
 import type { Program } from '../../authoring/program/program.ts';
 import { restrictSubmission } from '../../authoring/program/restrict.ts';
-import { getDefaultDuration } from '../../authoring/runtime/declare-faults.ts';
+import { getDefaultDuration } from '../../authoring/runtime/declare/faults.ts';
 import { createScenario } from '../../authoring/scenario/create-scenario.ts';
-import { createModel } from '../../authoring/scenario/model.ts';
+import { createModel } from '../../authoring/scenario/model/model.ts';
 import { assert } from '../../base/assert.ts';
 import { CALLS_RETURN } from '../../conventions/calls-return.ts';
 import type { Computation } from '../../base/computation.ts';

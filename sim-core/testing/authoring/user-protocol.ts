@@ -1,7 +1,7 @@
 /** Test harness for protocols that are written in the authoring API. */
 import { protocol } from '../../authoring/api/protocol.ts';
-import type { ClosureReader } from '../../authoring/runtime/closures.ts';
-import { createProgram } from '../../authoring/runtime/create-program.ts';
+import type { ClosureReader } from '../../authoring/runtime/texts/closures.ts';
+import { createProgram } from '../../authoring/loader/create-program.ts';
 import { createScenario } from '../../authoring/scenario/create-scenario.ts';
 import { createLoopFinder } from '../../authoring/source/imported-loops.ts';
 import { createImportedTest } from '../../authoring/source/limits/read-code.ts';

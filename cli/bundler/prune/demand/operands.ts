@@ -1,6 +1,6 @@
 /** The demands that a statement or an expression makes on its operands. */
 import type { AnyNode, CallExpression, Pattern } from 'acorn';
-import { listChildren } from '../../../../sim-core/authoring/source/tree.ts';
+import { listChildren } from '../../../../sim-core/authoring/syntax/tree.ts';
 import { EXISTS, FROZEN, isMutator, prefix, WHOLE, WRITE_ANY, WRITERS } from './demand.ts';
 import type { Demand } from './demand.ts';
 import type { SourceFile } from '../../../../sim-core/authoring/source/usage/source-file.ts';

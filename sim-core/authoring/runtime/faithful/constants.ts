@@ -1,6 +1,6 @@
 /** The objects outside the handlers, to which a state can refer. Their numbers count from 1. */
 import { UsageError } from '../../program/errors.ts';
-import { hasFields, type Variable } from '../snapshot.ts';
+import { hasFields, type Variable } from '../memory/snapshot.ts';
 import { isCollection, listEntries } from './entries.ts';
 
 export class Constants {

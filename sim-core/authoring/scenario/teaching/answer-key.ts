@@ -8,7 +8,7 @@ import { mapInterim, type Computation } from '../../../base/computation.ts';
 import { count } from '../../../base/text/format.ts';
 import type { AnswerKey, Possibility } from '../../../lesson/question.ts';
 import type { Build } from '../../program/program.ts';
-import { askClaim } from '../ask-claim.ts';
+import { askClaim } from '../claims/ask-claim.ts';
 import { findExtremeRuns } from './extreme-runs.ts';
 import { getQuestion, toCondition } from './outcomes.ts';
 import { createOutcomeCluster, priceRun, sampleRuns } from './sample.ts';

@@ -3,8 +3,8 @@ import type { Pattern } from '../../../kernel/events/pattern.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { suggestName, UsageError } from '../../program/errors.ts';
 import type { EventDeclaration } from '../../program/lesson.ts';
-import type { BuiltVariant } from '../lesson.ts';
-import { listTimers } from '../part.ts';
+import type { BuiltVariant } from '../cluster/lesson.ts';
+import { listTimers } from '../../program/part.ts';
 
 /** Takes a claim's name or id. Only the claims that Lightcone adds are not declared. */
 export function toClaimId({ claims }: Declaration, name: string): string {

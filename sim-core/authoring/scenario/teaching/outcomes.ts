@@ -9,8 +9,8 @@ import type { Declaration } from '../../program/declaration.ts';
 import { isCatchAll } from '../../program/lesson.ts';
 import type { OutcomeDeclaration, QuestionDeclaration } from '../../program/lesson.ts';
 import type { Build, Evaluation, HistoryData } from '../../program/program.ts';
-import { askClaim, type UserClaim } from '../ask-claim.ts';
-import { HistoryRecorder } from '../history.ts';
+import { askClaim, type UserClaim } from '../claims/ask-claim.ts';
+import { HistoryRecorder } from '../claims/history.ts';
 import { toClaimId } from './names.ts';
 
 export interface Match {

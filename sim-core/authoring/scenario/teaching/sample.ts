@@ -10,7 +10,7 @@ import type { Cluster } from '../../../lesson/scenario.ts';
 import { runCluster, type RunOptions, type RunResult } from '../../../run/run.ts';
 import type { RunSpec } from '../../../spec/spec.ts';
 import type { Build } from '../../program/program.ts';
-import { createCluster } from '../cluster.ts';
+import { createCluster } from '../cluster/cluster.ts';
 import { getQuestion, listViolated, matchOutcomes, type Match } from './outcomes.ts';
 import { findStop } from './question.ts';
 

@@ -5,7 +5,7 @@ import type { Beat, Fix, Lesson, Variant } from '../../../lesson/lesson.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { UsageError } from '../../program/errors.ts';
 import type { LessonDeclaration, StepDeclaration } from '../../program/lesson.ts';
-import type { BuiltVariant } from '../lesson.ts';
+import type { BuiltVariant } from '../cluster/lesson.ts';
 import { checkNames, findVariant, toClaimId } from './names.ts';
 
 /** Returns the ids of the variants that ask the question. The lesson opens on the first. */

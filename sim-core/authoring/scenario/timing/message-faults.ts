@@ -3,7 +3,7 @@ import { MAX_GROWN_BUDGET } from '../../../lesson/budgets.ts';
 import type { Intervention } from '../../../spec/spec.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Declaration } from '../../program/declaration.ts';
-import { getLinkSettings, hasRate, RATES } from '../network.ts';
+import { getLinkSettings, hasRate, RATES } from '../cluster/network.ts';
 
 /** A series of losses begins at one of this many first messages, such as a lease's renewal. */
 const FIRST_MESSAGES = 3;

@@ -4,7 +4,7 @@ import { sum } from '../../../base/lists.ts';
 import type { Micros } from '../../../base/time.ts';
 import type { Step } from '../../../kernel/schedule/interventions.ts';
 import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';
-import { DEFAULT_LATENCY, getLinkSettings } from '../network.ts';
+import { DEFAULT_LATENCY, getLinkSettings } from '../cluster/network.ts';
 import type { Bound, Moment, Rule } from './solve.ts';
 import type { Timeline, Wait } from './timeline.ts';
 

@@ -9,7 +9,7 @@ import { MAX_DRAW, toDraw } from '../../../run/timed/play.ts';
 import type { Intervention } from '../../../spec/spec.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';
-import { DEFAULT_LATENCY, getLinkSettings } from '../network.ts';
+import { DEFAULT_LATENCY, getLinkSettings } from '../cluster/network.ts';
 import type { Fit } from './assess.ts';
 import { maySeparate, toTrueTime } from './rules.ts';
 import type { Timeline, Wait } from './timeline.ts';

@@ -2,7 +2,7 @@
 import type { Range } from '../../../base/random/integers.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { StepReply } from '../../program/program.ts';
-import type { LineTracer } from '../cluster.ts';
+import type { LineTracer } from '../cluster/cluster.ts';
 
 export interface TimerSetting {
   readonly range: Range;

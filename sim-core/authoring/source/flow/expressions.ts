@@ -1,7 +1,7 @@
 /** The flow of values through expressions. */
 import type { AnyNode, ArrayExpression, CallExpression, NewExpression } from 'acorn';
 import type { AssignmentExpression, BinaryExpression, Identifier, TemplateLiteral } from 'acorn';
-import { listChildren } from '../tree.ts';
+import { listChildren } from '../../syntax/tree.ts';
 import type { SourceFile } from '../usage/source-file.ts';
 import { getConstant } from '../usage/variables.ts';
 import { callMethod, clone, GLOBAL_FUNCTIONS } from './built-ins.ts';

@@ -1,6 +1,6 @@
 /** The flow of values through statements. */
 import type { AnyNode, ForInStatement, ForOfStatement, VariableDeclaration } from 'acorn';
-import { listChildren } from '../tree.ts';
+import { listChildren } from '../../syntax/tree.ts';
 import { toName } from '../usage/source-file.ts';
 import { NULLISH, PRIMITIVE, UNKNOWN, Use } from './cell.ts';
 import type { Flow } from './flow.ts';

@@ -1,6 +1,6 @@
 /** What a call calls, as far as its syntax shows. */
 import type { AnyNode, CallExpression, NewExpression } from 'acorn';
-import { getProperty, unwrap } from '../tree.ts';
+import { getProperty, unwrap } from '../../syntax/tree.ts';
 
 export type Call = CallExpression | NewExpression;
 

@@ -1,6 +1,6 @@
 /** Sizes, lookups and the methods of arrays, sets and maps. */
 import type { AnyNode } from 'acorn';
-import { unwrap } from '../tree.ts';
+import { unwrap } from '../../syntax/tree.ts';
 import type { Flow } from './flow.ts';
 import type { Scope } from './scope.ts';
 import { asKind, createRange, isAmount, isUnbounded, iterate, listClosures } from './value.ts';

@@ -1,6 +1,6 @@
 /** The values of expressions, and the tests in expressions and statements. */
 import type { AnyNode, AssignmentExpression, BinaryOperator, Class, UnaryOperator } from 'acorn';
-import { getProperty, hasExit, listChildren, unwrap } from '../tree.ts';
+import { getProperty, hasExit, listChildren, unwrap } from '../../syntax/tree.ts';
 import { negate } from './arithmetic.ts';
 import { evaluateCall } from './calls.ts';
 import { createList, findGreatestSize, isGrowing, lookUp, store } from './collections.ts';

@@ -8,7 +8,7 @@ import { getOrAdd } from '../../../base/get-or-add.ts';
 import type { LimitEffect, Observations, TestReport } from '../../../conventions/courses.ts';
 import { NO_ERRORS } from '../../../conventions/no-errors.ts';
 import type { Declaration } from '../../program/declaration.ts';
-import { listChildren } from '../tree.ts';
+import { listChildren } from '../../syntax/tree.ts';
 import { Arithmetic } from './arithmetic.ts';
 import { assign, evaluate } from './expressions.ts';
 import { findInfluence } from './influence.ts';

@@ -4,8 +4,16 @@
  * that mentions them. Whatever this cannot follow affects every claim.
  */
 import type { AnyNode } from 'acorn';
-import { getProperty, hasExit, isWritten, listChildren, listNames, unwrap, walk } from '../tree.ts';
-import type { Path } from '../tree.ts';
+import {
+  getProperty,
+  hasExit,
+  isWritten,
+  listChildren,
+  listNames,
+  unwrap,
+  walk,
+} from '../../syntax/tree.ts';
+import type { Path } from '../../syntax/tree.ts';
 import { describeCallee, isCall, resolveCallee, type Call } from './callees.ts';
 import { readName } from './members.ts';
 import { ANY_FIELD, ANY_TYPE, getName, isFunction } from './mentions.ts';

@@ -1,7 +1,7 @@
 /** The names of members, and what a read of one gives. */
 import type { AnyNode, MemberExpression, MethodDefinition, Property } from 'acorn';
 import type { PropertyDefinition } from 'acorn';
-import { getProperty, walk } from '../tree.ts';
+import { getProperty, walk } from '../../syntax/tree.ts';
 import { lookUp, readSize } from './collections.ts';
 import type { Flow } from './flow.ts';
 import type { Scope } from './scope.ts';

@@ -1,7 +1,7 @@
 /** Where a protocol's code mentions each name. Variables and fields of one name count as one. */
 import type { AnyNode } from 'acorn';
 import { getOrAdd } from '../../../base/get-or-add.ts';
-import { getProperty, unwrap, walk } from '../tree.ts';
+import { getProperty, unwrap, walk } from '../../syntax/tree.ts';
 import { describeCallee, isCall, isOfLanguage, OBSERVERS, resolveCallee } from './callees.ts';
 import type { Call } from './callees.ts';
 import { readName } from './members.ts';

@@ -6,11 +6,11 @@ import { splitSource } from '../../../spec/protocol-source.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import type { Program, SettlingTest } from '../../program/program.ts';
 import { tokenize } from '../../program/tokens.ts';
-import { readField, type ClosureReader } from '../../runtime/closures.ts';
-import { API_OBJECTS } from '../../runtime/snapshot.ts';
+import { readField, type ClosureReader } from '../../runtime/texts/closures.ts';
+import { API_OBJECTS } from '../../runtime/memory/snapshot.ts';
 import { readCarried } from '../../../spec/read-carried.ts';
-import { parseSource } from '../parse.ts';
-import { parseFunction } from '../tree.ts';
+import { parseSource } from '../../syntax/parse.ts';
+import { parseFunction } from '../../syntax/tree.ts';
 import { Flow } from './flow.ts';
 import { asKind, createRange, fromPrimitive, listOwn, UNKNOWN, wrap, type Value } from './value.ts';
 

@@ -1,7 +1,7 @@
 /** The variables of a function. Its blocks share them. */
 import type { AnyNode } from 'acorn';
 import { getOrAdd } from '../../../base/get-or-add.ts';
-import { listChildren, listNames } from '../tree.ts';
+import { listChildren, listNames } from '../../syntax/tree.ts';
 import { Cell, UNKNOWN, type Rounds, type Value } from './value.ts';
 
 export class Scope {

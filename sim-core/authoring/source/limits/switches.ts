@@ -1,6 +1,6 @@
 /** The constants that hold the result of `sim.variant`. The code of another variant never runs. */
 import type { AnyNode, VariableDeclarator } from 'acorn';
-import { getProperty, unwrap } from '../tree.ts';
+import { getProperty, unwrap } from '../../syntax/tree.ts';
 import { readText } from './mentions.ts';
 import type { Scope } from './scope.ts';
 import type { Cell } from './value.ts';

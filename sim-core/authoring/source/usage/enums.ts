@@ -3,7 +3,7 @@
  * line keeps its number. Sucrase compiles any other enum to a function, which stays whole.
  */
 import { parser } from '@lezer/javascript';
-import { listChildren, unwrap, type SyntaxNode } from '../namespaces.ts';
+import { listChildren, unwrap, type SyntaxNode } from '../../syntax/namespaces.ts';
 
 export function rewriteEnums(source: string): string {
   if (!/\benum\s/.test(source)) return source;

@@ -1,8 +1,8 @@
 /** Parsing of an imported file as a module. Its types go, and every line keeps its number. */
 import { Parser, type Comment, type Program, type Token } from 'acorn';
 import { transform } from 'sucrase';
-import { rewriteNamespaces } from '../namespaces.ts';
-import { describeSyntaxError } from '../syntax-errors.ts';
+import { rewriteNamespaces } from '../../syntax/namespaces.ts';
+import { describeSyntaxError } from '../../syntax/syntax-errors.ts';
 import { ProblemError, withLine } from '../../../base/result.ts';
 import { getLineBase } from '../../../base/source-line.ts';
 import { MAIN } from '../../../spec/protocol-source.ts';

@@ -1,6 +1,6 @@
 /** A parsed file, with its exports and the parts that a link can leave out. */
 import type { AnyNode, Identifier, Literal, Program } from 'acorn';
-import { listChildren } from '../tree.ts';
+import { listChildren } from '../../syntax/tree.ts';
 import type { Parsed } from './parse.ts';
 import { isAccessor } from './syntax.ts';
 import { findWritten, getConstant, getKey, listTargets, resolveVariables } from './variables.ts';

@@ -1,6 +1,6 @@
 /** Scope analysis: the variable that each identifier means, and where its value comes from. */
 import type { AnyNode, Identifier, Pattern, Program, VariableDeclarator } from 'acorn';
-import { listChildren } from '../tree.ts';
+import { listChildren } from '../../syntax/tree.ts';
 
 export interface Variable {
   /** The function that declares it, or null. */
