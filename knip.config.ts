@@ -26,7 +26,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'scripts/update/search-worker.ts!',
     'sim-core/authoring/isolated/guest.ts!',
     'programs/javascript/guest/main.ts!',
-    'scripts/bench/paxos-protocol.ts!',
+    'scripts/bench/programs/paxos-protocol.ts!',
     // The playground and `init` read these files as text.
     'examples/{,real-bugs/,hidden-bugs/,unseen-bugs/}*.ts!',
   ],
@@ -41,7 +41,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
   // used in their own file.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
   compilers: { css: extractCssImports },
-  // `scripts/command.ts` starts oxlint by name.
+  // `scripts/tools/command.ts` starts oxlint by name.
   ignoreDependencies: ['oxlint'],
   // The compiler appends `/jsx-runtime` to this `jsxImportSource`, which knip cannot see.
   ignoreUnresolved: ['#jsx'],

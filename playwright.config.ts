@@ -1,6 +1,6 @@
 /** Browser test configuration. The tests run the production build in Chromium. */
 import { defineConfig } from '@playwright/test';
-import { BROWSER_ARGS } from './scripts/browser.ts';
+import { BROWSER_ARGS } from './scripts/tools/browser.ts';
 
 /** An uncommon port. If it is in use, Playwright reports an error and stops. */
 const PORT = Number(process.env['LIGHTCONE_PORT'] ?? 41_730);

@@ -12,7 +12,7 @@ import { listPageChunks } from './scripts/build/page-chunks.ts';
 import { removeSolutions } from './scripts/build/remove-solutions.ts';
 import { bundleWorkers, WORKERS } from './scripts/build/workers.ts';
 import { renderManual } from './scripts/manual/plugin.ts';
-import { inlineQuickJS } from './scripts/quickjs-assets.ts';
+import { inlineQuickJS } from './scripts/build/quickjs-assets.ts';
 
 export default defineConfig({
   base: './',

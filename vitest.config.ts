@@ -30,7 +30,7 @@ const GC_FLAGS = [
 const QUICK_FLAGS = ['--max-inlined-bytecode-size-cumulative=200'];
 
 /** These files mock `node:fs`, and a mock misses the modules that an earlier file has loaded. */
-const MOCKING = ['cli/output-file.test.ts', 'cli/commands/site.test.ts'];
+const MOCKING = ['cli/terminal/output-file.test.ts', 'cli/commands/site.test.ts'];
 
 export default defineConfig({
   plugins: [DIRECT_IMPORTS, PLAIN_EXPORTS],

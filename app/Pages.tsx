@@ -21,7 +21,7 @@ const Docs = lazyComponent(async () => (await import('./routes/docs/Docs.tsx')).
 const Tour = lazyComponent(async () => (await import('./routes/tour/Tour.tsx')).Tour);
 const Sketch = lazyComponent(async () => (await import('./routes/sketch/Sketch.tsx')).Sketch);
 const Playground = lazyComponent(
-  async () => (await import('./routes/playground/page/Playground.tsx')).Playground,
+  async () => (await import('./routes/lab/playground/Playground.tsx')).Playground,
   <Skeleton />,
 );
 

@@ -11,7 +11,7 @@ import { keepEntryOverReload } from './ui/page/address-bar.ts';
 import { load, trackPending } from './ui/page/loads.ts';
 import { resetState } from './ui/page/state.ts';
 import { startStorage } from './ui/page/storage.ts';
-import { startPlayback } from './routes/lab/playback.ts';
+import { startPlayback } from './routes/lab/transport/playback.ts';
 import { startAddress } from './session/address.ts';
 import { onLiveLink, onProtocolLink } from './session/visit.ts';
 import { shareCourse } from './session/course.ts';

@@ -37,7 +37,7 @@ const SHARED = [
   'tsconfig.base.json',
   'scripts/build',
   'scripts/prepare.js',
-  'scripts/quickjs-assets.ts',
+  'scripts/build/quickjs-assets.ts',
   'quickjs',
   'grading',
 ];
@@ -64,7 +64,7 @@ export const PAGE = {
 /** @type {Build} */
 export const LIBRARY = {
   name: 'the command and the library',
-  configFile: 'scripts/library.ts',
+  configFile: 'scripts/build/library.ts',
   outDir: 'lib',
   sources: [...SHARED, 'cli', 'package', 'programs'],
   assets: [],

@@ -21,7 +21,7 @@ import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { replayLink } from './commands/replay.ts';
 import { run } from './commands/run.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from './terminal/terminal.ts';
 
 const STORES = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith('store/'));
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_WORKLOAD } from '../programs/prepare.ts';
-import { NEMESES, readSettings, SETTING_NAMES, toFlagName } from '../programs/settings.ts';
+import { NEMESES, readSettings, SETTING_NAMES, toFlagName } from '../programs/run/settings.ts';
 import { WORKLOADS } from '../programs/workloads/all.ts';
 import { TOPOLOGIES } from '../programs/workloads/workload.ts';
 import { COURSES } from '../scenarios/courses/all.ts';
@@ -22,7 +22,7 @@ import { DEFAULT_PORT } from './commands/serve.ts';
 import { findHelpTopic, getHelpText } from './help.js';
 import { COMMANDS } from './help/table.js';
 import { loadProtocolArguments } from './protocol/arguments.ts';
-import { OUTPUT_FORMATS } from './report.ts';
+import { OUTPUT_FORMATS } from './terminal/report.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const entries = Object.entries(COMMANDS);

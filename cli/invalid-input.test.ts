@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import type { CommandResult } from './command-result.ts';
+import type { CommandResult } from './terminal/command-result.ts';
 import { check } from './commands/check.ts';
 import { diffLinks } from './commands/diff.ts';
 import { explore } from './commands/explore.ts';
@@ -12,7 +12,7 @@ import { replayLink } from './commands/replay.ts';
 import { run } from './commands/run.ts';
 import { serve } from './commands/serve.ts';
 import { shrink } from './commands/shrink.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from './terminal/terminal.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 100, progress: () => undefined };

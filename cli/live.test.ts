@@ -7,9 +7,9 @@ import { NOT_SEARCHABLE } from '../sim-core/run/live/not-searchable.ts';
 import { writeRunLink } from '../sim-core/spec/link.ts';
 import { replayLink } from './commands/replay.ts';
 import { run } from './commands/run.ts';
-import { formatVerdictRow } from './report.ts';
-import { findLiveRefusal } from './run-arguments.ts';
-import { openTerminal } from './terminal.ts';
+import { formatVerdictRow } from './terminal/report.ts';
+import { findLiveRefusal } from './input/run-arguments.ts';
+import { openTerminal } from './terminal/terminal.ts';
 
 const scenarios = [toScenario(raft)];
 const terminal = openTerminal({ isTTY: false }, { isTTY: false }, {});

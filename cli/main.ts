@@ -8,12 +8,12 @@ import { nearest, suggest } from '../sim-core/base/text/nearest.ts';
 import { realm } from '../sim-core/conventions/realm.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { inputError, type CommandResult } from './command-result.ts';
-import { countAvailableCores } from './available-cores.ts';
+import { inputError, type CommandResult } from './terminal/command-result.ts';
+import { countAvailableCores } from './threads/available-cores.ts';
 import { findHelpTopic } from './help.js';
 import { COMMANDS, isCommand } from './help/table.js';
 import type { ProtocolScenario } from './protocol/load.ts';
-import { openTerminal, type Terminal } from './terminal.ts';
+import { openTerminal, type Terminal } from './terminal/terminal.ts';
 
 /** Exit code for an internal error. No command uses it for a result. */
 const INTERNAL_ERROR = 70;
@@ -41,7 +41,7 @@ try {
 /** An outside family that reads a clock or a random number, or that throws, is invalid input. */
 async function runGuarded(args: readonly string[]): Promise<CommandResult> {
   if (!hasFamilyFlag(args) && !('LIGHTCONE_FAMILY' in process.env)) return dispatch(args);
-  const { guardFamily, NONDETERMINISM } = await import('./family-guard.ts');
+  const { guardFamily, NONDETERMINISM } = await import('./input/family-guard.ts');
   try {
     return await guardFamily(() => dispatch(args));
   } catch (error) {
@@ -93,7 +93,7 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       return judge(args, process.stdin, terminal, () => performance.now());
     }
     case 'grade': {
-      const { loadKnownLessons, loadMatchingScenarios } = await import('./library.ts');
+      const { loadKnownLessons, loadMatchingScenarios } = await import('./input/library.ts');
       const { CHALLENGES: challenges } = await import('../scenarios/challenges/all.ts');
       const { gradeSubmission } = await import('../scenarios/challenges/load.ts');
       const catalogue = { lessons: await loadKnownLessons(), challenges };
@@ -103,7 +103,7 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       return grade(args, library, isCode ? openLoggingTerminal() : terminal, countAvailableCores());
     }
     case 'merge': {
-      const { loadMatchingScenarios: load } = await import('./library.ts');
+      const { loadMatchingScenarios: load } = await import('./input/library.ts');
       return (await import('./commands/merge.ts')).merge(
         args,
         { lessons: await loadLessons([]), load },
@@ -129,7 +129,7 @@ async function runOnLessonOrProtocol(
   terminal: Terminal,
 ): Promise<CommandResult> {
   if (command === 'check' || command === 'explore') {
-    const refusal = await (await import('./run-arguments.ts')).findLiveRefusal(typed);
+    const refusal = await (await import('./input/run-arguments.ts')).findLiveRefusal(typed);
     if (refusal !== null) return inputError(refusal);
   }
   const { loadProtocolArguments, nameProtocol } = await import('./protocol/arguments.ts');
@@ -157,7 +157,7 @@ function openLoggingTerminal(): Terminal {
 
 async function runList(args: readonly string[], terminal: Terminal): Promise<CommandResult> {
   const { list } = await import('./commands/list.ts');
-  const families = await (await import('./library.ts')).loadKnownFamilies();
+  const families = await (await import('./input/library.ts')).loadKnownFamilies();
   return list(args, await loadLessons(args), terminal, families);
 }
 
@@ -168,7 +168,9 @@ async function runOnProtocols(
 ): Promise<CommandResult> {
   // The other link of a diff may be a lesson's.
   const needsLessons = command === 'diff' && protocols.length < 2;
-  const lessons = needsLessons ? await (await import('./library.ts')).loadEveryScenario() : [];
+  const lessons = needsLessons
+    ? await (await import('./input/library.ts')).loadEveryScenario()
+    : [];
   return runOnScenarios(command, args, [...protocols, ...lessons], openLoggingTerminal());
 }
 
@@ -184,7 +186,7 @@ async function runOnScenarios(
     case 'replay':
       return (await import('./commands/replay.ts')).replayLink(args, scenarios, terminal);
     case 'shrink': {
-      const { findOutsideFile } = await import('./library.ts');
+      const { findOutsideFile } = await import('./input/library.ts');
       return (await import('./commands/shrink.ts')).shrink(
         args,
         scenarios,
@@ -207,13 +209,13 @@ async function runOnScenarios(
 }
 
 async function loadLessons(args: readonly string[]) {
-  return (await import('./library.ts')).loadLessonsAndModels(args);
+  return (await import('./input/library.ts')).loadLessonsAndModels(args);
 }
 
 /** Loads the lesson library only with `--family`, so that `judge` and `serve` start quickly. */
 async function withoutFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
   if (!hasFamilyFlag(args)) return ok(args);
-  return (await import('./library.ts')).extractFamily(args);
+  return (await import('./input/library.ts')).extractFamily(args);
 }
 
 /**
@@ -224,7 +226,7 @@ async function withScenarios(
   args: readonly string[],
   answer: (scenarios: readonly Scenario[]) => Promise<CommandResult>,
 ): Promise<CommandResult> {
-  const { loadEveryScenario, loadMatchingScenarios } = await import('./library.ts');
+  const { loadEveryScenario, loadMatchingScenarios } = await import('./input/library.ts');
   const [named] = args.flatMap((arg) => /(?<![\w./])[a-z][\w-]*\/[\w-]+/.exec(arg) ?? []);
   const first = named === undefined ? null : await answer(await loadMatchingScenarios(named));
   const isRejected = first === null || (first.exit === 2 && first.out === '');

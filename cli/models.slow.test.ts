@@ -6,7 +6,7 @@ import { SCENARIOS } from '../scenarios/models/scenarios.ts';
 import { parseLink } from '../sim-core/spec/schema.ts';
 import { byDepth } from '../sim-core/testing/depth.ts';
 import { explore } from './commands/explore.ts';
-import { loadLessonsAndModels } from './library.ts';
+import { loadLessonsAndModels } from './input/library.ts';
 import { list } from './commands/list.ts';
 import { replayLink } from './commands/replay.ts';
 import { shrink } from './commands/shrink.ts';

@@ -6,7 +6,7 @@ import { openTrace } from '../sim-core/trace/trace.ts';
 import { transcript } from '../sim-core/trace/words/transcript.ts';
 import { replayLink } from './commands/replay.ts';
 import { run } from './commands/run.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from './terminal/terminal.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 100, progress: () => undefined };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readPastedLink } from '../app/routes/teach/editor/pasted-link.ts';
 import { replayLink } from '../cli/commands/replay.ts';
-import type { Terminal } from '../cli/terminal.ts';
+import type { Terminal } from '../cli/terminal/terminal.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../scenarios/live-scenarios.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../scripts/command.ts';
+import { ROOT } from '../scripts/tools/command.ts';
 import { readRecording } from '../sim-core/formats/exchange/recording/read.ts';
 import { writeRecording } from '../sim-core/formats/exchange/recording/write.ts';
 import { readRunFile } from '../sim-core/spec/run-file.ts';

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ROOT } from '../scripts/command.ts';
+import { ROOT } from '../scripts/tools/command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-outside-'));
 

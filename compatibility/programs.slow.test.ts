@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { testNodes } from '../package/index.ts';
-import { requireGo } from '../scripts/go.ts';
+import { requireGo } from '../scripts/tools/go.ts';
 import plans from './testdata/plans-f44e75c.json' with { type: 'json' };
 import { copyReleasedFiles } from './testing/released-folder.ts';
 

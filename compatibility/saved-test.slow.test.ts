@@ -6,8 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { BROWSER_ARGS } from '../scripts/browser.ts';
-import { ROOT, tool } from '../scripts/command.ts';
+import { BROWSER_ARGS } from '../scripts/tools/browser.ts';
+import { ROOT, tool } from '../scripts/tools/command.ts';
 import { copyReleasedFiles } from './testing/released-folder.ts';
 
 const folder = copyReleasedFiles();

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../scripts/command.ts';
+import { ROOT } from '../scripts/tools/command.ts';
 import { VERSION as HISTORY } from '../sim-core/formats/exchange/history-file.ts';
 import { VERSION as RECORDING } from '../sim-core/formats/exchange/recording/recording.ts';
 import { packInterventions } from '../sim-core/spec/pack-interventions.ts';

@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net';
 import { deflateRawSync } from 'node:zlib';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { readBuild, sealBuild } from '../cli/site/seal-build.ts';
-import { BROWSER_ARGS, findSystemFirefox } from '../scripts/browser.ts';
+import { BROWSER_ARGS, findSystemFirefox } from '../scripts/tools/browser.ts';
 import { isDue } from '../sim-core/testing/depth.ts';
 import type { PageState } from './automation.ts';
 import { runCli } from './node.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCommand, tool } from '../scripts/command.ts';
+import { runCommand, tool } from '../scripts/tools/command.ts';
 
 const MISTAKES = [
   `coordinator.on('vot', () => {});`,

@@ -9,7 +9,7 @@
  *     import { run } from 'lightcone';
  *     const { verdicts, link } = await run({ scenario: 'store/counter', seed: 7 });
  */
-import type { TestOptions, TestResult } from '../programs/options.ts';
+import type { TestOptions, TestResult } from '../programs/setup/options.ts';
 import { toCatalogueEntry, type CatalogueEntry as Lesson } from '../sim-core/lesson/catalogue.ts';
 import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.ts';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import playwright from '@playwright/test/package.json' with { type: 'json' };
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ROOT } from '../scripts/command.ts';
+import { ROOT } from '../scripts/tools/command.ts';
 import { chooseShare } from '../sim-core/testing/depth.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-managers-'));

@@ -1,5 +1,5 @@
 /** Loading of `testNodes` by a computed path, which a bundler for browsers does not follow. */
-import type { TestOptions, TestResult } from '../programs/options.ts';
+import type { TestOptions, TestResult } from '../programs/setup/options.ts';
 import { InputError, unwrap } from './input-error.ts';
 
 export async function testProgram(options: TestOptions): Promise<TestResult> {

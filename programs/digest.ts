@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { constants, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
-import { JAVASCRIPT_EXTENSION, locateProgram } from './locate.ts';
+import { JAVASCRIPT_EXTENSION, locateProgram } from './setup/locate.ts';
 import { isAllowed, listNamedFiles, listScriptFiles } from './named-scripts.ts';
 import type { TestRequest } from './prepare.ts';
 
@@ -32,7 +32,7 @@ async function digestCode({ bin, args, program }: TestRequest): Promise<Result<s
   if (!location.ok) return location;
   const { kind, path } = location.value;
   if (kind === 'go') {
-    const files = await (await import('./go/compile.ts')).listGoInputs(path);
+    const files = await (await import('./real-time/compile-go.ts')).listGoInputs(path);
     return files.ok ? ok(hashFiles(files.value)) : files;
   }
   // An interpreter may find the program by its name, as in `python3 -m node`.

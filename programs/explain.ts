@@ -2,7 +2,7 @@
 import { capitalise, count, countLarge } from '../sim-core/base/text/format.ts';
 import type { Result } from '../sim-core/base/result.ts';
 import { drawFigure } from './figure/figure.ts';
-import type { Plan } from './options.ts';
+import type { Plan } from './setup/options.ts';
 import type { Conclusion, Explanation } from './report.ts';
 import { executePlan, type FinishedRun } from './run/execute.ts';
 import { HARD_SEED, nameSeed } from './run/hard-plan.ts';
@@ -11,7 +11,7 @@ import { toRequestVerdict } from './run/judge.ts';
 import { toMicros } from './run/plan.ts';
 import type { RunOptions, Subject } from './run/run.ts';
 import { shrinkPlan } from './shrink/shrink-plan.ts';
-import type { Work } from './work.ts';
+import type { Work } from './setup/work.ts';
 
 export interface ExplainOptions {
   /** The figure's title. */

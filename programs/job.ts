@@ -5,7 +5,7 @@
 import { MAX_SEED } from '../sim-core/base/random/rng.ts';
 import { takeShard, type Job } from '../sim-core/jobs/job.ts';
 import { drawRun, explainRun, type ExplainOptions } from './explain.ts';
-import type { TestReport } from './options.ts';
+import type { TestReport } from './setup/options.ts';
 import { concludeRuns, endsTest, mergeParts, toReport } from './report.ts';
 import type { Conclusion, TestPart } from './report.ts';
 import { executePlan } from './run/execute.ts';
@@ -13,8 +13,8 @@ import { HARD_SEED } from './run/hard-plan.ts';
 import { Journal } from './run/journal.ts';
 import { drawPlan, listIndices } from './run/plan.ts';
 import type { Subject } from './run/run.ts';
-import type { Settings } from './settings.ts';
-import type { Work } from './work.ts';
+import type { Settings } from './run/settings.ts';
+import type { Work } from './setup/work.ts';
 
 export interface TestSpec extends ExplainOptions {
   readonly runtime: TestReport['runtime'];

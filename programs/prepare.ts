@@ -5,12 +5,12 @@ import { quoted } from '../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { TaskQueue, type Shard } from '../sim-core/jobs/job.ts';
 import { createTestJob, type TestJob, type TestSpec, type TestTask } from './job.ts';
-import type { Plan } from './options.ts';
+import type { Plan } from './setup/options.ts';
 import { loadProgram, openRuntime, type Program } from './program.ts';
 import type { TestPart } from './report.ts';
 import { toMicros, type NamedWorkload } from './run/plan.ts';
-import type { Settings } from './settings.ts';
-import { completeWork } from './work.ts';
+import type { Settings } from './run/settings.ts';
+import { completeWork } from './setup/work.ts';
 import { WORKLOADS } from './workloads/all.ts';
 import type { TestWorkload } from './workloads/workload.ts';
 

@@ -4,8 +4,8 @@ import { decodeLoosely, EMPTY_FILE_ERROR } from '../sim-core/base/text/file-text
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import type { GoProgram } from './go/build.ts';
 import type { JavaScriptProgram } from './javascript/compile.ts';
-import { locateProgram, type ProgramLocation } from './locate.ts';
-import type { Runtime } from './runtime.ts';
+import { locateProgram, type ProgramLocation } from './setup/locate.ts';
+import type { Runtime } from './process/runtime.ts';
 
 /** It can be posted to another thread. */
 export type Program =

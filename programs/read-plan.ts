@@ -3,10 +3,16 @@ import * as z from 'zod/mini';
 import { isObject, type Fields } from '../sim-core/base/text/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { MAX_SEED } from '../sim-core/base/random/rng.ts';
-import type { Plan } from './options.ts';
+import type { Plan } from './setup/options.ts';
 import { TAIL_SECONDS } from './run/hard-plan.ts';
 import { SECOND } from './run/plan.ts';
-import { MAX_CLIENTS, MAX_NODES, MAX_RECOVERY_SECONDS, MAX_SECONDS, NEMESES } from './settings.ts';
+import {
+  MAX_CLIENTS,
+  MAX_NODES,
+  MAX_RECOVERY_SECONDS,
+  MAX_SECONDS,
+  NEMESES,
+} from './run/settings.ts';
 
 export function readPlan(given: unknown): Result<Plan> {
   const upTo = (low: number, high: number) => z.int().check(z.gte(low), z.lte(high));

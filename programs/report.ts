@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { groupBy } from '../sim-core/checkers/linearizability/linearizability-parts.ts';
 import { isUntested } from '../sim-core/checkers/transactions/untested.ts';
 import { countAll, findLackOfEvidence, findRefusal, getWarnings } from './evidence.ts';
-import type { Latencies, TestReport } from './options.ts';
+import type { Latencies, TestReport } from './setup/options.ts';
 import { NOT_RECOVERED } from './run/damage.ts';
 import { measureLatencies, REQUESTS_SUCCEED, type RunSummary } from './run/judge.ts';
 import { NO_LISTED_COMMIT } from './workloads/kafka.ts';

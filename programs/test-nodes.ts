@@ -2,11 +2,11 @@
 import { fileURLToPath } from 'node:url';
 import { checkUnknownFields } from '../sim-core/base/text/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
-import type { Plan, TestOptions, TestResult } from './options.ts';
+import type { Plan, TestOptions, TestResult } from './setup/options.ts';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline, type TestInput } from './prepare.ts';
 import { readPlan } from './read-plan.ts';
 import { SECOND } from './run/plan.ts';
-import { readSettings, SETTING_NAMES } from './settings.ts';
+import { readSettings, SETTING_NAMES } from './run/settings.ts';
 import { adaptWorkload } from './workloads/custom.ts';
 
 const OPTIONS = [...SETTING_NAMES, 'bin', 'args', 'workload', 'realTime', 'noShrink', 'plan'];

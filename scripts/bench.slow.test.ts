@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { chooseShare } from '../sim-core/testing/depth.ts';
-import { BASELINE_COMMIT } from './bench/baseline.ts';
-import type { Figures } from './bench/figure.ts';
+import { BASELINE_COMMIT } from './bench/measure/baseline.ts';
+import type { Figures } from './bench/measure/figure.ts';
 import { SECTIONS } from './bench/sections.ts';
 import { runNpmScript } from './testing/npm-script.ts';
 

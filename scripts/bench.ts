@@ -5,11 +5,11 @@
  * whose times mean nothing. `--seed` chooses the random screens of the legibility section, and the
  * first search seed of the bugs section.
  */
-import { parseNumber, readArguments } from '../cli/arguments.ts';
+import { parseNumber, readArguments } from '../cli/input/arguments.ts';
 import { MAX_SEED } from '../sim-core/base/random/rng.ts';
-import { roundFigure } from './bench/figure.ts';
+import { roundFigure } from './bench/measure/figure.ts';
 import type { BenchOptions } from './bench/sections.ts';
-import { enableTinyWorkloads } from './bench/workload.ts';
+import { enableTinyWorkloads } from './bench/measure/workload.ts';
 
 const NAME_WIDTH = 64;
 

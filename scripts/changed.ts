@@ -13,7 +13,7 @@ import { startVitest } from 'vitest/node';
 import { count } from '../sim-core/base/text/format.ts';
 import { DEPTH } from '../sim-core/testing/depth.ts';
 import { computeKeys, isUnitTest } from './changed/keys.ts';
-import { ROOT } from './command.ts';
+import { ROOT } from './tools/command.ts';
 import { findDeepFiles } from './test/deep-files.ts';
 import { parseReport } from './test/tally.ts';
 

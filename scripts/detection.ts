@@ -10,8 +10,8 @@
  *     npm run detection -- --commands models/    only the suite's commands that contain this text
  */
 import { existsSync } from 'node:fs';
-import { readArguments, readCount } from '../cli/arguments.ts';
-import { countAvailableCores } from '../cli/available-cores.ts';
+import { readArguments, readCount } from '../cli/input/arguments.ts';
+import { countAvailableCores } from '../cli/threads/available-cores.ts';
 import { createBaselineCheck, detect, type Detection } from './detection/measure.ts';
 import { withProduct, type Product } from './detection/product.ts';
 import { describeRates, meetsRequiredRate, type Trial } from './detection/rates.ts';

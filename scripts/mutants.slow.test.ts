@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findFalseCatches, tryMutant } from './mutants/trial.ts';
-import { linkPackages, withTemporaryFolder } from './source-copy.ts';
+import { linkPackages, withTemporaryFolder } from './tools/source-copy.ts';
 import { runNpmScript } from './testing/npm-script.ts';
 
 const DIGITS = 'const LONG_DIGITS = 16;';

@@ -9,12 +9,12 @@
  *     npm run mutants -- --timeout 60      gives up on a mutant's tests after this many seconds
  */
 import { existsSync } from 'node:fs';
-import { readArguments, readCount } from '../cli/arguments.ts';
+import { readArguments, readCount } from '../cli/input/arguments.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { readMutantList, readMutants, type Mutant } from './mutants/list.ts';
 import type { TestResult, TestSetup } from './mutants/run-tests.ts';
 import { findFalseCatches, tryMutant } from './mutants/trial.ts';
-import { withSourceCopy } from './source-copy.ts';
+import { withSourceCopy } from './tools/source-copy.ts';
 
 const TIMEOUT_SECONDS = { default: 600, max: 7200 };
 

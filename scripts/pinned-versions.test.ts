@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import manifest from '../package.json' with { type: 'json' };
-import { ROOT } from './command.ts';
+import { ROOT } from './tools/command.ts';
 
 interface Lock {
   readonly version: string;

@@ -6,7 +6,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ROOT } from './command.ts';
+import { ROOT } from './tools/command.ts';
 
 const COPIED = [
   'lightcone.js',
@@ -19,7 +19,7 @@ const WRITTEN = {
   'package.json': '{ "type": "module" }',
   'index.html': '<title>Page</title>',
   'vite.config.ts': 'export default {};',
-  'scripts/library.ts': "export { default } from './options.ts';",
+  'scripts/build/library.ts': "export { default } from './options.ts';",
   'scripts/options.ts': `export default {
     build: { ssr: true, outDir: 'lib', rolldownOptions: { input: { command: 'cli/main.ts' } } },
   };`,

@@ -8,11 +8,11 @@
 import { chromium, type Browser } from '@playwright/test';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { servePage } from '../cli/page-server.ts';
+import { servePage } from '../cli/server/page-server.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
-import { BROWSER_ARGS, findBrowser } from './browser.ts';
-import { ROOT } from './command.ts';
-import { PICTURES } from './pictures/all.ts';
+import { BROWSER_ARGS, findBrowser } from './tools/browser.ts';
+import { ROOT } from './tools/command.ts';
+import { PICTURES } from './pictures/lists/all.ts';
 import { takeAnimation } from './pictures/animation.ts';
 import { takeCard, takeIcons } from './pictures/brand.ts';
 import { takePicture } from './pictures/picture.ts';

@@ -24,15 +24,15 @@
  * of every model that has a published state count.
  */
 import { spawnSync } from 'node:child_process';
-import { commandResult, inputError, type CommandResult } from '../cli/command-result.ts';
-import { writeShard } from '../cli/shard-file.ts';
+import { commandResult, inputError, type CommandResult } from '../cli/terminal/command-result.ts';
+import { writeShard } from '../cli/shards/shard-file.ts';
 import {
   addCounts,
   describeSeed,
   reportSoak,
   describeStage,
   type Counts,
-} from '../cli/soak-result.ts';
+} from '../cli/shards/soak-result.ts';
 import { parseSoakOptions, type SoakOptions, type StageName } from './soak/options.ts';
 import {
   toPlannedStage,

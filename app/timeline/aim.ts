@@ -4,7 +4,7 @@
  */
 import { distanceTo, type Point } from '../model/canvas/geometry.ts';
 import { hitTest } from './hit.ts';
-import type { ArrowMark } from './marks/arrow-layout.ts';
+import type { ArrowMark } from './marks/placement/arrow-layout.ts';
 import type { Scene } from './scene.ts';
 import type { ToolTarget } from './props.ts';
 

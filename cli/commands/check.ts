@@ -12,16 +12,21 @@ import { applyStrict, STRICT_NEEDS_PROTOCOL } from '../../sim-core/reports/stric
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
-import { readArguments, readCount, readStateLimit, type Arguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
+import {
+  commandResult,
+  toJson,
+  inputError,
+  type CommandResult,
+} from '../terminal/command-result.ts';
+import { readArguments, readCount, readStateLimit, type Arguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
 import { nameProtocol, type ProtocolArguments } from '../protocol/arguments.ts';
 import { toArgument } from '../protocol/format-command.ts';
 import type { ProtocolScenario } from '../protocol/load.ts';
 import { readEffort } from '../protocol/read-effort.ts';
-import { readParameters } from '../read-parameters.ts';
-import { writeShard, parseSharding, type Sharding } from '../shard-file.ts';
-import type { Terminal } from '../terminal.ts';
+import { readParameters } from '../input/read-parameters.ts';
+import { writeShard, parseSharding, type Sharding } from '../shards/shard-file.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { MAX_CORES } from '../threads/pool.ts';
 import { formatLessonCheck } from './check/lesson-text.ts';
 import { formatCheck } from './check/protocol-text.ts';

@@ -4,12 +4,12 @@ import { printable } from '../../sim-core/base/text/quoted.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
 import { exportRecording, findExportFormat } from '../../sim-core/formats/export.ts';
 import type { Choices } from '../../sim-core/formats/imports/source.ts';
-import { readArguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
-import { commandResult, inputError, type CommandResult } from '../command-result.ts';
-import { describeImport, findOnlyRun, importFiles, listInput } from '../import-files.ts';
-import type { InputStream } from '../input.ts';
-import { formatTable, type Terminal } from '../terminal.ts';
+import { readArguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
+import { commandResult, inputError, type CommandResult } from '../terminal/command-result.ts';
+import { describeImport, findOnlyRun, importFiles, listInput } from '../input/import-files.ts';
+import type { InputStream } from '../input/input.ts';
+import { formatTable, type Terminal } from '../terminal/terminal.ts';
 
 /** @param replay runs `lightcone replay`, which converts a link or a run file */
 export async function convert(

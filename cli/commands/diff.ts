@@ -13,11 +13,11 @@ import { describeDifference } from '../../sim-core/trace/words/describe-event.ts
 import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
-import { toJson, inputError, type CommandResult } from '../command-result.ts';
-import { readArguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
-import { readLinkArgument } from '../link-argument.ts';
-import { listRunWarnings } from '../report.ts';
+import { toJson, inputError, type CommandResult } from '../terminal/command-result.ts';
+import { readArguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
+import { readLinkArgument } from '../input/link-argument.ts';
+import { listRunWarnings } from '../terminal/report.ts';
 
 export function diffLinks(args: readonly string[], scenarios: readonly Scenario[]): CommandResult {
   const read = readArguments(args, getOptions('diff'));

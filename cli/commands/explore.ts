@@ -13,9 +13,9 @@ import {
   inputError,
   toJson,
   type CommandResult,
-} from '../command-result.ts';
-import { readArguments, type Arguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
+} from '../terminal/command-result.ts';
+import { readArguments, type Arguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
 import {
   buildTarget,
   parseExploreRequest,
@@ -26,9 +26,9 @@ import {
 import { exploreLiveness } from './explore/liveness.ts';
 import { sampleSeeds } from './explore/seeds.ts';
 import { reportSearch, type ExploreContext } from './explore/states.ts';
-import { LESSONS_CHANGED, parseSharding, writeShard, type ShardSet } from '../shard-file.ts';
-import { describeUnknownLesson, type ShardWork } from '../shard-file.ts';
-import { formatBlock, formatTable, withProgress, type Terminal } from '../terminal.ts';
+import { LESSONS_CHANGED, parseSharding, writeShard, type ShardSet } from '../shards/shard-file.ts';
+import { describeUnknownLesson, type ShardWork } from '../shards/shard-file.ts';
+import { formatBlock, formatTable, withProgress, type Terminal } from '../terminal/terminal.ts';
 import { mergeSwarm, type SwarmRequest } from './explore/swarm.ts';
 
 export function explore(

@@ -17,12 +17,17 @@ import { getDetails } from '../../sim-core/base/result.ts';
 import { packCode } from '../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
-import type { Arguments } from '../arguments.ts';
-import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
-import { isFile } from '../input.ts';
-import { catchInterrupts } from '../interrupts.ts';
+import type { Arguments } from '../input/arguments.ts';
+import {
+  commandResult,
+  toJson,
+  inputError,
+  type CommandResult,
+} from '../terminal/command-result.ts';
+import { isFile } from '../input/input.ts';
+import { catchInterrupts } from '../terminal/interrupts.ts';
 import { formatCommand } from '../protocol/format-command.ts';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { gradeOnThreads } from '../threads/grade-on-threads.ts';
 import { formatClassTable } from './grade/class-table.ts';
 import { listDownload } from './grade/list-download.ts';
@@ -137,7 +142,7 @@ const ADVICE: FrontEnd['advice'] = {
 };
 
 async function readStarter(id: string): Promise<string> {
-  const starter = toStarter((await import('../assignments.ts')).readBuiltIn(id));
+  const starter = toStarter((await import('../input/assignments.ts')).readBuiltIn(id));
   return starter.ok ? starter.value : '';
 }
 

@@ -6,12 +6,12 @@ import { listRules } from '../../sim-core/conventions/assignment.ts';
 import { printable, quoted } from '../../sim-core/base/text/quoted.ts';
 import { err, errIn, ok, type Result } from '../../sim-core/base/result.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
-import { readArguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
-import { findAssignment, readBuiltIn } from '../assignments.ts';
-import { commandResult, inputError, type CommandResult } from '../command-result.ts';
-import { writeOutput } from '../output-file.ts';
-import { PACKAGE_ROOT } from '../package-root.ts';
+import { readArguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
+import { findAssignment, readBuiltIn } from '../input/assignments.ts';
+import { commandResult, inputError, type CommandResult } from '../terminal/command-result.ts';
+import { writeOutput } from '../terminal/output-file.ts';
+import { PACKAGE_ROOT } from '../input/package-root.ts';
 import { formatCommand } from '../protocol/format-command.ts';
 import { readSource } from '../protocol/read-source.ts';
 

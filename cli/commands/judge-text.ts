@@ -5,7 +5,7 @@ import { TOOLS } from '../../sim-core/formats/imports/checkable.ts';
 import type { ReportedOrder } from '../../sim-core/formats/imports/history/proof.ts';
 import type { Failure } from '../../sim-core/formats/imports/history/verdict.ts';
 import type { InputVerdict } from '../../sim-core/formats/open/judge-files.ts';
-import { alignRows, indent, type Ink, type Terminal } from '../terminal.ts';
+import { alignRows, indent, type Ink, type Terminal } from '../terminal/terminal.ts';
 
 /** The result for one file, exactly as `--json` prints it. */
 export interface HistoryReport extends Omit<

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Json } from '../../sim-core/base/json.ts';
 import { MAX_HISTORY_BYTES } from '../../sim-core/formats/exchange/history-file.ts';
 import { judge } from './judge.ts';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 const A = { process: 'A' };
 const B = { process: 'B' };

@@ -22,15 +22,20 @@ import type {
   InputFile,
   ReportProgress,
 } from '../../sim-core/formats/imports/source.ts';
-import { toJson, inputError, type CommandResult, type ExitCode } from '../command-result.ts';
-import { readArguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
-import { MAX_STEPS, readImportOptions, toReporter } from '../import-options.ts';
-import { isFolder, STANDARD_INPUT, type InputStream } from '../input.ts';
-import { catchReadError, describeSource, listFiles } from '../input-files.ts';
-import { findSketch } from '../sketch-file.ts';
-import type { Terminal } from '../terminal.ts';
-import { matchFiles, matchPaths } from '../wildcard.ts';
+import {
+  toJson,
+  inputError,
+  type CommandResult,
+  type ExitCode,
+} from '../terminal/command-result.ts';
+import { readArguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
+import { MAX_STEPS, readImportOptions, toReporter } from '../input/import-options.ts';
+import { isFolder, STANDARD_INPUT, type InputStream } from '../input/input.ts';
+import { catchReadError, describeSource, listFiles } from '../input/input-files.ts';
+import { findSketch } from '../input/sketch-file.ts';
+import type { Terminal } from '../terminal/terminal.ts';
+import { matchFiles, matchPaths } from '../input/wildcard.ts';
 import { formatText, isViolation, type HistoryReport } from './judge-text.ts';
 
 /** @param clock returns milliseconds since an arbitrary origin */

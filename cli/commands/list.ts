@@ -3,11 +3,16 @@ import { describeChoices, toLessonSubject, toParameterCard } from '../../sim-cor
 import type { Lesson, Parameter } from '../../sim-core/lesson/lesson.ts';
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { listTolerances } from '../../sim-core/lesson/tolerance.ts';
-import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
-import { readArguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
+import {
+  commandResult,
+  toJson,
+  inputError,
+  type CommandResult,
+} from '../terminal/command-result.ts';
+import { readArguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
 import { selectLessons } from '../../sim-core/lesson/select-lessons.ts';
-import { formatFacts, type Fact, type Terminal } from '../terminal.ts';
+import { formatFacts, type Fact, type Terminal } from '../terminal/terminal.ts';
 
 export function list(
   args: readonly string[],

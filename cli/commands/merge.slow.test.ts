@@ -10,7 +10,7 @@ import { tallyRuns } from '../../sim-core/explore/seeds/tally.ts';
 import { sumTallies, serializeTally } from '../../sim-core/explore/seeds/serialized-tally.ts';
 import { explore } from './explore.ts';
 import { merge } from './merge.ts';
-import { writeShard, parseSharding, type ShardWork } from '../shard-file.ts';
+import { writeShard, parseSharding, type ShardWork } from '../shards/shard-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-merge-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { replayLink } from './replay.ts';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-replay-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -10,13 +10,13 @@ import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { getExceededBound } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { SkippedEdit } from '../../sim-core/run/stale-edits.ts';
-import { toJson, inputError, type CommandResult } from '../command-result.ts';
-import { readArguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
+import { toJson, inputError, type CommandResult } from '../terminal/command-result.ts';
+import { readArguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
 import { getOrigin } from '../protocol/load.ts';
-import { runForReport, chooseFormat, report, type OutputFormat } from '../report.ts';
-import { formatBlock, type Terminal } from '../terminal.ts';
-import { readLinkArgument } from '../link-argument.ts';
+import { runForReport, chooseFormat, report, type OutputFormat } from '../terminal/report.ts';
+import { formatBlock, type Terminal } from '../terminal/terminal.ts';
+import { readLinkArgument } from '../input/link-argument.ts';
 
 export function replayLink(
   args: readonly string[],

@@ -6,15 +6,15 @@ import { checkOldRules } from '../../sim-core/run/corrections/check-old-rules.ts
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';
-import { inputError, type CommandResult } from '../command-result.ts';
-import { parseNumber, readArguments, type Arguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
+import { inputError, type CommandResult } from '../terminal/command-result.ts';
+import { parseNumber, readArguments, type Arguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
 import { getOrigin } from '../protocol/load.ts';
-import { readParameters } from '../read-parameters.ts';
+import { readParameters } from '../input/read-parameters.ts';
 import { addChanges } from './replay.ts';
-import { readLinkArgument } from '../link-argument.ts';
-import { runForReport, OUTPUT_FORMATS, chooseFormat, report } from '../report.ts';
-import type { Terminal } from '../terminal.ts';
+import { readLinkArgument } from '../input/link-argument.ts';
+import { runForReport, OUTPUT_FORMATS, chooseFormat, report } from '../terminal/report.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 import { repairLink } from '../../sim-core/spec/repair-link.ts';
 
 export function run(

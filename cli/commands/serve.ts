@@ -1,10 +1,10 @@
 /** `lightcone serve`: serves the page until Ctrl+C. */
 import { once } from 'node:events';
-import { commandResult, inputError, type CommandResult } from '../command-result.ts';
-import { readCount, readArguments } from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
-import { HIGHEST_PORT } from '../listen.ts';
-import { servePage, type PageServer } from '../page-server.ts';
+import { commandResult, inputError, type CommandResult } from '../terminal/command-result.ts';
+import { readCount, readArguments } from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
+import { HIGHEST_PORT } from '../server/listen.ts';
+import { servePage, type PageServer } from '../server/page-server.ts';
 
 /** A fixed default port keeps bookmarks working. */
 export const DEFAULT_PORT = 4173;

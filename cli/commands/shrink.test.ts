@@ -7,7 +7,7 @@ import { follow, InputError } from '../../package/index.ts';
 import { SCENARIOS } from '../../scenarios/store/scenarios.ts';
 import { replayLink } from './replay.ts';
 import { shrink } from './shrink.ts';
-import type { Terminal } from '../terminal.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const progress: string[] = [];

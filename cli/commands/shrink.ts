@@ -24,21 +24,26 @@ import { isPerturbed } from '../../sim-core/spec/steps.ts';
 import { writeRunLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { parseSpec, type PartialSpec } from '../../sim-core/spec/schema.ts';
-import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
+import {
+  commandResult,
+  toJson,
+  inputError,
+  type CommandResult,
+} from '../terminal/command-result.ts';
 import {
   parseNumber,
   readArguments,
   readCount,
   readStateLimit,
   type Arguments,
-} from '../arguments.ts';
-import { getOptions } from '../command-options.ts';
+} from '../input/arguments.ts';
+import { getOptions } from '../input/command-options.ts';
 import { formatCommand, toArgument } from '../protocol/format-command.ts';
 import { getOrigin, quoteLine } from '../protocol/load.ts';
 import { readEffort } from '../protocol/read-effort.ts';
-import { readParameters, toParameterFlags } from '../read-parameters.ts';
-import { readLinkArgument } from '../link-argument.ts';
-import { formatVerdictRow } from '../report.ts';
+import { readParameters, toParameterFlags } from '../input/read-parameters.ts';
+import { readLinkArgument } from '../input/link-argument.ts';
+import { formatVerdictRow } from '../terminal/report.ts';
 import {
   formatFacts,
   type Fact,
@@ -46,7 +51,7 @@ import {
   withProgress,
   type Ink,
   type Terminal,
-} from '../terminal.ts';
+} from '../terminal/terminal.ts';
 
 const MAX_SEEDS = 1000;
 

@@ -13,12 +13,12 @@ import {
   SEARCHED_TODAY,
   upgradeSpec,
 } from '../../sim-core/spec/protocol-link.ts';
-import { getOptions } from '../command-options.ts';
-import type { CommandResult } from '../command-result.ts';
+import { getOptions } from '../input/command-options.ts';
+import type { CommandResult } from '../terminal/command-result.ts';
 import type { Command } from '../help/table.js';
-import { isFile, isFolder, STANDARD_INPUT } from '../input.ts';
-import { readLinkArgument } from '../link-argument.ts';
-import { matchFiles } from '../wildcard.ts';
+import { isFile, isFolder, STANDARD_INPUT } from '../input/input.ts';
+import { readLinkArgument } from '../input/link-argument.ts';
+import { matchFiles } from '../input/wildcard.ts';
 import { formatCommand } from './format-command.ts';
 import {
   loadProtocolScenario,

@@ -2,7 +2,7 @@
 import { quoted } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { DEFAULT_EFFORT, MAX_EFFORT } from '../../sim-core/reports/guided.ts';
-import { parseNumber, type Arguments } from '../arguments.ts';
+import { parseNumber, type Arguments } from '../input/arguments.ts';
 
 /** The effort may be a fraction. 0 skips the guided search. */
 export function readEffort({ values }: Arguments): Result<number> {

@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { findPackingError, packCode } from '../../sim-core/spec/protocol-code.ts';
 import { MAX_BUNDLE_BYTES } from '../../sim-core/spec/protocol-source.ts';
 import { bundleImports } from '../bundler/bundle.ts';
-import { readSmallFile } from '../input.ts';
+import { readSmallFile } from '../input/input.ts';
 import { locateError, type ProtocolOrigin } from './load.ts';
 
 export function readProtocolFile(file: string): Result<ProtocolOrigin> {

@@ -3,7 +3,7 @@
  * file, so any passage is found, also after a change of its markup or its line breaks.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { PACKAGE_ROOT } from '../package-root.ts';
+import { PACKAGE_ROOT } from '../input/package-root.ts';
 
 /** A shorter run may also be in a lesson, or in a lecturer's own notes. */
 const RUN = 10;

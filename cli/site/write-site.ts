@@ -9,7 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { printable } from '../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { catchInterrupts } from '../interrupts.ts';
+import { catchInterrupts } from '../terminal/interrupts.ts';
 import { findEarlierSite, formatList, LIST, UNFINISHED, type ListEntry } from './earlier-site.ts';
 import { listSolutions } from './find-solutions.ts';
 import { hashFile, type SiteFiles } from './seal-build.ts';

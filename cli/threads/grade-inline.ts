@@ -2,7 +2,7 @@
 import { gradeSource } from '../../grading/grade-source.ts';
 import type { GradeTask } from '../../grading/task.ts';
 import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
-import { throttleProgress } from '../terminal.ts';
+import { throttleProgress } from '../terminal/terminal.ts';
 
 export async function gradeInline(
   task: GradeTask,

@@ -1,8 +1,8 @@
 /** The commands' worker thread. It runs tasks about a user's protocol, or about any lesson. */
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { guardFamily } from '../family-guard.ts';
-import { getFamilyFolder, loadMatchingScenarios } from '../library.ts';
+import { guardFamily } from '../input/family-guard.ts';
+import { getFamilyFolder, loadMatchingScenarios } from '../input/library.ts';
 import { loadProtocolScenario, type ProtocolOrigin } from '../protocol/load.ts';
 import { serveTasks } from './serve-tasks.ts';
 

@@ -5,7 +5,7 @@ import { finish } from '../../sim-core/base/computation.ts';
 import { runTask, TaskQueue } from '../../sim-core/jobs/job.ts';
 import type { Job, Shard, TaskResult } from '../../sim-core/jobs/job.ts';
 import type { ProtocolOrigin } from '../protocol/load.ts';
-import { throttleProgress } from '../terminal.ts';
+import { throttleProgress } from '../terminal/terminal.ts';
 import type { TaskMessage, ThreadReply } from './serve-tasks.ts';
 
 export const MAX_CORES = 256;

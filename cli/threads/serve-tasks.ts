@@ -8,7 +8,7 @@ import { runTask, type TaskResult } from '../../sim-core/jobs/job.ts';
 import type { JobRequest } from '../../sim-core/jobs/schemas.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { ProtocolOrigin } from '../protocol/load.ts';
-import { throttleProgress } from '../terminal.ts';
+import { throttleProgress } from '../terminal/terminal.ts';
 
 export interface TaskMessage<Request = OpenJob['request']> {
   readonly request: Request;

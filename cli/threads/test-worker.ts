@@ -2,9 +2,9 @@
 import { parentPort } from 'node:worker_threads';
 import type { TestTask } from '../../programs/job.ts';
 import { openTest, type TestRequest } from '../../programs/prepare.ts';
-import { completeWork } from '../../programs/work.ts';
+import { completeWork } from '../../programs/setup/work.ts';
 import { assert } from '../../sim-core/base/assert.ts';
-import { throttleProgress } from '../terminal.ts';
+import { throttleProgress } from '../terminal/terminal.ts';
 
 const post = (reply: unknown): void => parentPort?.postMessage(reply);
 const show = throttleProgress({ progress: post });

@@ -24,16 +24,16 @@ import {
   type TestType,
 } from '@playwright/test';
 import { setImmediate } from 'node:timers/promises';
-import { servePage } from '../../cli/page-server.ts';
-import { checkFields, checkFlag } from './arguments.ts';
+import { servePage } from '../../cli/server/page-server.ts';
+import { checkFields, checkFlag } from './driver/arguments.ts';
 import { toAvoid, toHappen, toHold, toViolate, type MatcherResult } from './matchers.ts';
-import type { Scenario } from './scenario-types.ts';
+import type { Scenario } from './driver/scenario-types.ts';
 import { createScenario } from './scenario.ts';
-import { toAlwaysAvoid, toAlwaysHold } from './search/matchers.ts';
+import { toAlwaysAvoid, toAlwaysHold } from './search-matchers.ts';
 import { goToEnd, isLiveLink, listPageProblems, needsConsent, showLink } from './show-link.ts';
 import { LazyBrowser, Stage } from './stage.ts';
 
-export type * from './scenario-types.ts';
+export type * from './driver/scenario-types.ts';
 
 export interface LessonFixtures {
   /**
@@ -193,7 +193,7 @@ async function warnOfProblems(page: Page, link: string, warn: Warn): Promise<voi
   const problems = await listPageProblems(page);
   // The live screen reports only the timed interventions, because others may still match later.
   if (problems.length === 0 && isLiveLink(link) && /[?&]x=/.test(link) && !needsConsent(link))
-    problems.push(...(await (await import('./open-run.ts')).listUnmatched(link)));
+    problems.push(...(await (await import('./driver/open-run.ts')).listUnmatched(link)));
   for (const problem of problems)
     warn(`openLesson(${JSON.stringify(link.slice(0, 200))}): ${problem}`);
 }

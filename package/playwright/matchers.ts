@@ -5,12 +5,12 @@
  */
 import { NO_ERRORS } from '../../sim-core/conventions/no-errors.ts';
 import { isDecided, isFailure } from '../../sim-core/run/live/decided.ts';
-import { checkFields, checkFlag } from './arguments.ts';
-import { findEarlyCheck, findEndlessWait, findLaterFailure } from './doubts.ts';
-import { findIdleClaim, findLateFault } from './exercise.ts';
-import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './scenario-types.ts';
+import { checkFields, checkFlag } from './driver/arguments.ts';
+import { findEarlyCheck, findEndlessWait, findLaterFailure } from './driver/doubts.ts';
+import { findIdleClaim, findLateFault } from './driver/exercise.ts';
+import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './driver/scenario-types.ts';
 import { inspectScenario } from './scenario.ts';
-import type { TestRun } from './test-run.ts';
+import type { TestRun } from './driver/test-run.ts';
 
 export interface MatcherResult {
   readonly pass: boolean;

@@ -2,16 +2,22 @@
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { LiveAction } from '../../sim-core/run/live/actions.ts';
 import { InputError } from '../input-error.ts';
-import { advanceUntil } from './advance-until.ts';
-import { checkFields, checkName, checkQuery, parseDuration, parseTime } from './arguments.ts';
-import { describeRun } from './describe-run.ts';
-import { findMisspelling } from './message-names.ts';
-import { listMessages, selectMessage, waitForMessage } from './messages.ts';
-import { ReturnedTimes } from './returned-times.ts';
-import type { MessageQuery, NetworkChange, NodeState, Scenario } from './scenario-types.ts';
-import type { SearchOptions, Time, WaitOptions } from './scenario-types.ts';
+import { advanceUntil } from './driver/advance-until.ts';
+import {
+  checkFields,
+  checkName,
+  checkQuery,
+  parseDuration,
+  parseTime,
+} from './driver/arguments.ts';
+import { describeRun } from './driver/describe-run.ts';
+import { findMisspelling } from './driver/message-names.ts';
+import { listMessages, selectMessage, waitForMessage } from './driver/messages.ts';
+import { ReturnedTimes } from './driver/returned-times.ts';
+import type { MessageQuery, NetworkChange, NodeState, Scenario } from './driver/scenario-types.ts';
+import type { SearchOptions, Time, WaitOptions } from './driver/scenario-types.ts';
 import { searchClaims, type SearchOutcome } from './search/search.ts';
-import type { TestRun } from './test-run.ts';
+import type { TestRun } from './driver/test-run.ts';
 
 /** Shows a link, and rejects unless the page gets the same fingerprint. */
 export type ShowRun = (link: string, fingerprint: string) => Promise<void>;
@@ -114,7 +120,7 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
         calls.run = null;
         if (options?.until !== undefined) calls.readTime(options.until, scenario.open);
         const doubt = calls.times.findDoubt(options?.ends ?? 0, scenario.open);
-        const { openRun, hasOwnEnd } = await import('./open-run.ts');
+        const { openRun, hasOwnEnd } = await import('./driver/open-run.ts');
         calls.run = await openRun(what, options, (prepared) => {
           if (!doubt || hasOwnEnd(prepared)) return;
           calls.warn(`${doubt} To keep the same run, write “ends: '${options.ends}us'”.`);

@@ -1,9 +1,9 @@
 /** The layouts of Go source that build, and the errors. The programs import almost nothing. */
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { requireGo } from '../../scripts/go.ts';
+import { requireGo } from '../../scripts/tools/go.ts';
 import { digestProgram } from '../digest.ts';
-import { ProcessOutput } from '../output.ts';
+import { ProcessOutput } from '../process/output.ts';
 import { createFolder } from '../real-time/testing/folder.ts';
 import { startNode } from '../real-time/testing/start-node.ts';
 import { buildGo } from './build.ts';

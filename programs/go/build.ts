@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { Supervisor } from '../real-time/supervisor.ts';
-import { compileGo } from './compile.ts';
+import { compileGo } from '../real-time/compile-go.ts';
 import { patchFunctions } from './patch.ts';
 
 /** It can be posted to a worker thread. */

@@ -1,5 +1,5 @@
 /** Go's crash reports: finds the telling line, and the place in the user's source. */
-import type { ProcessEnd } from '../runtime.ts';
+import type { ProcessEnd } from '../process/runtime.ts';
 
 export interface GoExit {
   readonly code: number;

@@ -3,7 +3,7 @@
  * same since Go 1.18. Each takes Go's stack pointer, above which lie its arguments and results.
  * None of them calls back into Go, so the stack does not move.
  */
-import { EPOCH_MILLIS } from '../runtime.ts';
+import { EPOCH_MILLIS } from '../process/runtime.ts';
 import type { ProcessClock } from './clock.ts';
 import { ByteArray, type GoMemory } from './memory.ts';
 import { REFUSED_FUNCTIONS } from './patch.ts';

@@ -4,8 +4,8 @@
  */
 import { StringDecoder } from 'node:string_decoder';
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { ProcessOutput } from '../output.ts';
-import type { ProcessEnd, ProcessStart, VirtualProcess } from '../runtime.ts';
+import type { ProcessOutput } from '../process/output.ts';
+import type { ProcessEnd, ProcessStart, VirtualProcess } from '../process/runtime.ts';
 import type { GoProgram } from './build.ts';
 import { ProcessClock } from './clock.ts';
 import { describeExit, findLocation, findReport } from './crash.ts';

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { requireGo } from '../../scripts/go.ts';
-import { ProcessOutput } from '../output.ts';
+import { requireGo } from '../../scripts/tools/go.ts';
+import { ProcessOutput } from '../process/output.ts';
 import { buildGo, type GoProgram } from './build.ts';
 import { createGoRuntime } from './runtime.ts';
 

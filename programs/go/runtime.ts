@@ -2,7 +2,7 @@
  * The Go runtime: runs Go's WebAssembly in virtual time. Go is single-threaded there, and gets its
  * clocks and its randomness from the host. Goroutines, `select` and map order therefore repeat.
  */
-import type { VirtualRuntime } from '../runtime.ts';
+import type { VirtualRuntime } from '../process/runtime.ts';
 import type { GoProgram } from './build.ts';
 import { GoProcess } from './process.ts';
 

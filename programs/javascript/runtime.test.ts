@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { ProcessOutput } from '../output.ts';
-import { EPOCH_MILLIS } from '../runtime.ts';
+import { ProcessOutput } from '../process/output.ts';
+import { EPOCH_MILLIS } from '../process/runtime.ts';
 import { createJavaScriptRuntime } from './runtime.ts';
 import { compile, runProgram, runSources, writeProgram } from './testing/run-program.ts';
 

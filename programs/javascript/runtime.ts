@@ -10,7 +10,7 @@ import {
   type ProcessStart,
   type VirtualProcess,
   type VirtualRuntime,
-} from '../runtime.ts';
+} from '../process/runtime.ts';
 import type { Guest, Host, HostModules, Main } from './boundary.ts';
 import type { JavaScriptProgram } from './compile.ts';
 import { HookedPromiseTracker } from './promise-tracker.ts';

@@ -2,8 +2,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { closeSync } from 'node:fs';
 import type { Readable } from 'node:stream';
-import type { ProcessOutput } from '../output.ts';
-import type { ProcessEnd, RealProcess } from '../runtime.ts';
+import type { ProcessOutput } from '../process/output.ts';
+import type { ProcessEnd, RealProcess } from '../process/runtime.ts';
 import { openPipes } from './pipes.ts';
 import type { Supervisor } from './supervisor.ts';
 

@@ -1,7 +1,7 @@
 /** Programs in real time that misbehave, cannot start, or need compiling. They need a shell. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { explainCannotStart } from './executable.ts';
+import { explainCannotStart } from '../setup/executable.ts';
 import { createRealRuntime } from './runtime.ts';
 import { createFolder } from './testing/folder.ts';
 import { readState } from './testing/process-state.ts';

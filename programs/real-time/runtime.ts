@@ -1,10 +1,10 @@
 /** The real-time runtime: runs any program as child processes, with the user's rights. */
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { compileGo } from '../go/compile.ts';
-import type { ProgramLocation } from '../locate.ts';
-import type { RealRuntime } from '../runtime.ts';
+import { compileGo } from './compile-go.ts';
+import type { ProgramLocation } from '../setup/locate.ts';
+import type { RealRuntime } from '../process/runtime.ts';
 import { ChildNode, type Command } from './child.ts';
-import { explainCannotStart, readShebang } from './executable.ts';
+import { explainCannotStart, readShebang } from '../setup/executable.ts';
 import { Supervisor } from './supervisor.ts';
 
 export async function createRealRuntime(

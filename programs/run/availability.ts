@@ -4,7 +4,7 @@
  */
 import { countLarge, formatNumber } from '../../sim-core/base/text/format.ts';
 import { groupBy } from '../../sim-core/checkers/linearizability/linearizability-parts.ts';
-import type { PlannedFault } from '../options.ts';
+import type { PlannedFault } from '../setup/options.ts';
 import { NO_REPLY, type ClientOperation } from './client.ts';
 import { toMicros } from './plan.ts';
 import type { Run } from './run.ts';

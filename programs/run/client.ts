@@ -2,7 +2,7 @@
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Effect } from '../../sim-core/kernel/parts/effects.ts';
 import type { OperationOutcome } from '../../sim-core/trace/event.ts';
-import type { PlannedRequest } from '../options.ts';
+import type { PlannedRequest } from '../setup/options.ts';
 import { SERVICES } from '../services/all.ts';
 import type { Body, Call, Operation, Reading } from '../workloads/workload.ts';
 import type { Script, TestWorkload } from '../workloads/workload.ts';

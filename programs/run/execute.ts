@@ -7,8 +7,8 @@
  * If later reads only confirm a result, the run is reported up to the first reads that had it.
  */
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Plan } from '../options.ts';
-import type { Work } from '../work.ts';
+import type { Plan } from '../setup/options.ts';
+import type { Work } from '../setup/work.ts';
 import { excuseTransient, isRefusal } from './availability.ts';
 import { adviseRecovery, NOT_RECOVERED } from './damage.ts';
 import { Journal } from './journal.ts';

@@ -8,7 +8,7 @@
  *
  * Requests follow the short faults, so they also test a workload that has no final reads.
  */
-import type { Nemesis } from '../options.ts';
+import type { Nemesis } from '../setup/options.ts';
 
 /** The number of the hard plan. It is below every seed, and repeats the run like any of them. */
 export const HARD_SEED = -1;

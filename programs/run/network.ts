@@ -4,9 +4,9 @@ import type { Micros } from '../../sim-core/base/time.ts';
 import { crash, heal, partition, pause, restart, resume } from '../../sim-core/network/faults.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
 import type { Latency, Rule } from '../../sim-core/network/rules.ts';
-import type { PlannedFault } from '../options.ts';
-import type { Runtime } from '../runtime.ts';
-import type { Settings } from '../settings.ts';
+import type { PlannedFault } from '../setup/options.ts';
+import type { Runtime } from '../process/runtime.ts';
+import type { Settings } from './settings.ts';
 
 /** Without any latency, a loop of retries would stop virtual time. */
 const LEAST_LATENCY = { virtual: 250, real: 1 };

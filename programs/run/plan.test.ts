@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { readPlan } from '../read-plan.ts';
-import { NEMESES, readSettings } from '../settings.ts';
+import { NEMESES, readSettings } from './settings.ts';
 import { WORKLOADS } from '../workloads/all.ts';
 import { HARD_SEED } from './hard-plan.ts';
 import { drawPlan, SECOND } from './plan.ts';

@@ -1,8 +1,8 @@
 /** Plans: the requests and faults of one seed as data, so that shrinking can remove any of them. */
 import type { Micros } from '../../sim-core/base/time.ts';
-import { createDraw, type Draw } from '../draw.ts';
-import type { Nemesis, Plan, PlannedFault, PlannedRequest } from '../options.ts';
-import type { Settings } from '../settings.ts';
+import { createDraw, type Draw } from '../workloads/draw.ts';
+import type { Nemesis, Plan, PlannedFault, PlannedRequest } from '../setup/options.ts';
+import type { Settings } from './settings.ts';
 import type { TestWorkload } from '../workloads/workload.ts';
 import { getLongFault, HARD_SEED, listEffective, listShortFaults } from './hard-plan.ts';
 import type { Interval } from './hard-plan.ts';

@@ -1,6 +1,6 @@
 /** A run in real time. The kernel still simulates the network, at the pace of the clock. */
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Work } from '../work.ts';
+import type { Work } from '../setup/work.ts';
 import { SECOND } from './plan.ts';
 import type { Run, Wait } from './run.ts';
 import { OUTPUT, type Server } from './server.ts';

@@ -5,9 +5,9 @@
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Effect } from '../../sim-core/kernel/parts/effects.ts';
 import type { Input } from '../../sim-core/kernel/parts/stepper.ts';
-import type { Draw } from '../draw.ts';
-import { ProcessOutput } from '../output.ts';
-import type { ProcessEnd, RealProcess, Runtime, VirtualProcess } from '../runtime.ts';
+import type { Draw } from '../workloads/draw.ts';
+import { ProcessOutput } from '../process/output.ts';
+import type { ProcessEnd, RealProcess, Runtime, VirtualProcess } from '../process/runtime.ts';
 import type { Body } from '../workloads/workload.ts';
 import { setTimer, START, type Actor } from './cluster.ts';
 import { isClient, type Activity, type RunState } from './run-state.ts';

@@ -3,8 +3,8 @@
  * that reads a real clock. A slice that overruns must be stuck in one step of one process.
  */
 import { createContext, Script } from 'node:vm';
-import type { VirtualRuntime } from '../runtime.ts';
-import type { Work } from '../work.ts';
+import type { VirtualRuntime } from '../process/runtime.ts';
+import type { Work } from '../setup/work.ts';
 import type { Run, Wait } from './run.ts';
 
 const SLICE_MILLIS = 200;

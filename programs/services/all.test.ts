@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Json } from '../../sim-core/base/json.ts';
-import { createDraw } from '../draw.ts';
+import { createDraw } from '../workloads/draw.ts';
 import { SERVICES } from './all.ts';
 import type { Service } from './service.ts';
 

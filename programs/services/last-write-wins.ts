@@ -4,7 +4,7 @@
  * request. Each write has a Lamport timestamp, and a merge keeps the write with the higher one.
  */
 import type { Json } from '../../sim-core/base/json.ts';
-import type { Draw } from '../draw.ts';
+import type { Draw } from '../workloads/draw.ts';
 import { execute, getKey } from './key-value.ts';
 import type { Service } from './service.ts';
 

@@ -5,7 +5,7 @@
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import { isEqualJson } from '../../sim-core/checkers/models/model.ts';
-import type { Draw } from '../draw.ts';
+import type { Draw } from '../workloads/draw.ts';
 import { execute, getKey } from './key-value.ts';
 import type { Service } from './service.ts';
 

@@ -1,5 +1,5 @@
 /** Services: stores that every node can call by name, such as `lin-kv`. */
-import type { Draw } from '../draw.ts';
+import type { Draw } from '../workloads/draw.ts';
 import type { Body } from '../workloads/workload.ts';
 
 /**

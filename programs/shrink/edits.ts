@@ -1,6 +1,6 @@
 /** Edits that make a plan smaller. Each gives a plan that a correct program passes. */
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Plan, PlannedFault } from '../options.ts';
+import type { Plan, PlannedFault } from '../setup/options.ts';
 
 /** The node's clients move to the next node, and the later nodes are renumbered. */
 export function removeNode(plan: Plan, removed: number): Plan {

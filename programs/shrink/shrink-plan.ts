@@ -8,12 +8,12 @@ import { proposeRemovals } from '../../sim-core/base/delta-debugging.ts';
 import { count } from '../../sim-core/base/text/format.ts';
 import { MAX_SEED } from '../../sim-core/base/random/rng.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Plan } from '../options.ts';
+import type { Plan } from '../setup/options.ts';
 import { executePlan, type FinishedRun } from '../run/execute.ts';
 import { HARD_SEED } from '../run/hard-plan.ts';
 import { drawPlan, listIndices, SECOND } from '../run/plan.ts';
 import type { Subject } from '../run/run.ts';
-import type { Work } from '../work.ts';
+import type { Work } from '../setup/work.ts';
 import { listSimplerFaults, listTimes, moveEarlier, removeNode } from './edits.ts';
 
 /** The start of a process costs about as much as this many steps. */

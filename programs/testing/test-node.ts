@@ -1,6 +1,6 @@
 /** A test of a program in `testdata`. */
 import { assert } from '../../sim-core/base/assert.ts';
-import type { TestOptions, TestResult } from '../options.ts';
+import type { TestOptions, TestResult } from '../setup/options.ts';
 import { runTest } from '../test-nodes.ts';
 
 /** @param program a file's name, followed by its arguments */

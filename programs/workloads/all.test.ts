@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fields } from '../../sim-core/base/text/fields.ts';
-import { createDraw } from '../draw.ts';
+import { createDraw } from './draw.ts';
 import { WORKLOADS } from './all.ts';
 import { createReadStore } from './set-reads.ts';
 import { CLUSTERS, createDatabase, separate } from './testing/clusters.ts';

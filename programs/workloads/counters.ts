@@ -3,7 +3,7 @@ import type { Fields } from '../../sim-core/base/text/fields.ts';
 import { pnCounter } from '../../sim-core/checkers/workloads/counters.ts';
 import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
 import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
-import type { Draw } from '../draw.ts';
+import type { Draw } from './draw.ts';
 import { ACKNOWLEDGEMENT, callOnce, DEFAULT_TIMEOUT, expectField } from './calls.ts';
 import { FINAL_READ, isInteger, toRead } from './calls.ts';
 import { findServer, omitFindings, reportFinals } from './report.ts';

@@ -4,7 +4,7 @@ import { kafka } from '../../sim-core/checkers/workloads/kafka/check.ts';
 import { getKind } from '../../sim-core/checkers/workloads/kafka/steps.ts';
 import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
 import type { Warning } from '../../sim-core/checkers/workloads/workload.ts';
-import type { Draw } from '../draw.ts';
+import type { Draw } from './draw.ts';
 import { DEFAULT_TIMEOUT } from './calls.ts';
 import { createKafkaClient } from './kafka-client.ts';
 import { createKeyPool } from './key-pool.ts';

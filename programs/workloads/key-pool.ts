@@ -3,7 +3,7 @@
  * time, and each is twice as likely as the one before it. The values of a key count from 1, and a
  * key that has had all its writes is replaced by a new one.
  */
-import type { Draw } from '../draw.ts';
+import type { Draw } from './draw.ts';
 import type { WorkloadSettings } from './workload.ts';
 
 const DEFAULT_KEY_COUNT = 10;

@@ -8,7 +8,7 @@ import { casRegister } from '../../sim-core/checkers/models/register.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
 import { judgeKeys, toVerdicts } from '../../sim-core/formats/imports/history/judge.ts';
 import type { KeyVerdict } from '../../sim-core/formats/imports/history/judge.ts';
-import type { Draw } from '../draw.ts';
+import type { Draw } from './draw.ts';
 import { ACKNOWLEDGEMENT, callOnce, expectAnything } from './calls.ts';
 import { addServers } from './report.ts';
 import type { Call, Operation, TestWorkload, WorkloadCheck } from './workload.ts';

@@ -9,7 +9,7 @@ import type {
   WorkloadOperation,
 } from '../../sim-core/checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
-import type { Draw } from '../draw.ts';
+import type { Draw } from './draw.ts';
 
 /** The `body` of a message. A request's `msg_id` is added when it is sent. */
 export type Body = Fields;

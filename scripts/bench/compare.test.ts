@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { extractCommit } from './baseline.ts';
+import { extractCommit } from './measure/baseline.ts';
 import { runTasks, toComparison } from './compare.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-compare-'));

@@ -9,10 +9,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { bundle } from '../bundle.ts';
-import { extractCommit, TASK_PROGRAM } from './baseline.ts';
-import type { Figures } from './figure.ts';
-import type { Task, TaskResult } from './tasks.ts';
+import { bundle } from '../build/bundle.ts';
+import { extractCommit, TASK_PROGRAM } from './measure/baseline.ts';
+import type { Figures } from './measure/figure.ts';
+import type { Task, TaskResult } from './measure/tasks.ts';
 
 /** Paths of the bundled task runners. `before` is null if the earlier commit is not available. */
 export interface Builds {

@@ -6,12 +6,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT } from '../command.ts';
-import { extractCommit } from './baseline.ts';
-import { median, type Figures } from './figure.ts';
+import { ROOT } from '../tools/command.ts';
+import { extractCommit } from './measure/baseline.ts';
+import { median, type Figures } from './measure/figure.ts';
 import { generateKeyValue, generateListAppend, generateRegister } from './jepsen-files.ts';
-import { measureCommand } from './measure-command.ts';
-import { pickSize } from './workload.ts';
+import { measureCommand } from './measure/measure-command.ts';
+import { pickSize } from './measure/workload.ts';
 
 /** The last commit before `judge` was optimised. A tiny run does not build it. */
 const EARLIER_COMMIT = pickSize<string | null>('9150c62', null);

@@ -3,9 +3,9 @@
  * as ratios of elapsed times.
  */
 import { execFileSync } from 'node:child_process';
-import { ROOT } from '../command.ts';
-import type { Figures } from './figure.ts';
-import { pickSize } from './workload.ts';
+import { ROOT } from '../tools/command.ts';
+import type { Figures } from './measure/figure.ts';
+import { pickSize } from './measure/workload.ts';
 
 const ROUNDS = pickSize(7, 1);
 

@@ -8,8 +8,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { bundle } from '../bundle.ts';
-import type { Figures } from './figure.ts';
+import { bundle } from '../build/bundle.ts';
+import type { Figures } from './measure/figure.ts';
 
 export async function* runProgram(
   name: string,

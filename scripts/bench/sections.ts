@@ -1,21 +1,21 @@
 /** Benchmark sections. Each but `bugs` takes one to four minutes on two idle cores. */
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
-import { BROWSER_ARGS, findBrowser } from '../browser.ts';
-import { ROOT } from '../command.ts';
-import { benchPageLoad } from './page-load.ts';
-import { BASELINE_COMMIT } from './baseline.ts';
+import { BROWSER_ARGS, findBrowser } from '../tools/browser.ts';
+import { ROOT } from '../tools/command.ts';
+import { benchPageLoad } from './page/page-load.ts';
+import { BASELINE_COMMIT } from './measure/baseline.ts';
 import { withBuilds } from './compare.ts';
-import type { Figures } from './figure.ts';
+import type { Figures } from './measure/figure.ts';
 import { benchJudge } from './judge.ts';
 import { benchLauncher } from './launcher.ts';
-import { benchPrograms } from './programs.ts';
+import { benchPrograms } from './test-command.ts';
 import { runProgram } from './run-program.ts';
 import { compareRuns, compareSearches } from './speed-ups.ts';
-import { benchTimeline } from './timeline.ts';
+import { benchTimeline } from './page/timeline.ts';
 import { benchWorker } from './worker.ts';
-import { benchImports } from './imports.ts';
-import { pickCases } from './workload.ts';
+import { benchImports } from './page/imports.ts';
+import { pickCases } from './measure/workload.ts';
 
 export interface BenchOptions {
   /** The commit with which to compare the current code, if the user named one. */
@@ -48,7 +48,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     yield* SPEED_UPS.explore(options);
     yield* runProgram('states');
     yield* runProgram('swarm');
-    yield* runProgram('protocol', join(ROOT, 'scripts/bench/paxos-protocol.ts'));
+    yield* runProgram('protocol', join(ROOT, 'scripts/bench/programs/paxos-protocol.ts'));
     yield* runProgram('shrink');
     yield* runProgram('seeds');
   },
@@ -64,7 +64,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
       yield await benchTimeline(browser);
       yield* benchPageLoad(browser);
       yield await benchWorker(browser);
-      yield await (await import('./sketch.ts')).benchSketch(browser);
+      yield await (await import('./page/sketch.ts')).benchSketch(browser);
       yield await (await import('./live/first-visit.ts')).benchFirstVisits(browser);
       yield await (await import('./live/screen.ts')).benchLiveScreen(browser);
     });

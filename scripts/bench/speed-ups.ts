@@ -1,8 +1,8 @@
 /** The benchmarks that compare the current code with an earlier commit. */
 import { runTasks, toComparison, type Builds, type ResultPair } from './compare.ts';
-import type { Figures } from './figure.ts';
-import type { FaultSearch, Task, VariantName } from './tasks.ts';
-import { pickCases, pickSize } from './workload.ts';
+import type { Figures } from './measure/figure.ts';
+import type { FaultSearch, Task, VariantName } from './measure/tasks.ts';
+import { pickCases, pickSize } from './measure/workload.ts';
 
 /**
  * The twenty variants on which `check` took the most CPU time at commit 5236de6d. All variants

@@ -4,9 +4,9 @@
  */
 import type { Browser } from '@playwright/test';
 import { Worker as Thread } from 'node:worker_threads';
-import { bundle } from '../bundle.ts';
-import { median, type Figures } from './figure.ts';
-import { pickSize } from './workload.ts';
+import { bundle } from '../build/bundle.ts';
+import { median, type Figures } from './measure/figure.ts';
+import { pickSize } from './measure/workload.ts';
 
 /** The number of servers in the election. */
 const SERVERS = pickSize(3, 2);
@@ -17,7 +17,7 @@ const ROUNDS = pickSize(5, 1);
  * a new worker.
  */
 export async function benchWorker(browser: Browser): Promise<Figures> {
-  const program = await bundle('scripts/bench/worker-program.ts', 'iife');
+  const program = await bundle('scripts/bench/programs/worker-program.ts', 'iife');
   const script = `${program}\nconst serve = (port) => bundle.serve(port, ${SERVERS});`;
   const page = await browser.newPage();
   const rounds: { readonly node: Speeds; readonly page: Speeds }[] = [];

@@ -4,7 +4,7 @@
  */
 import type { OutputChunk } from 'rolldown';
 import type { Plugin } from 'vite';
-import { inlineQuickJS } from '../quickjs-assets.ts';
+import { inlineQuickJS } from './quickjs-assets.ts';
 import { bundleGraph, listSourceFiles } from './graph.ts';
 import { collectShippedFiles } from './licences.ts';
 import { reportStage } from './stage.js';

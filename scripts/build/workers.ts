@@ -6,7 +6,7 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import type { ChunkingContext, CodeSplittingGroup, OutputChunk } from 'rolldown';
 import { minify, normalizePath, type Plugin } from 'vite';
 import { assert } from '../../sim-core/base/assert.ts';
-import { inlineQuickJS } from '../quickjs-assets.ts';
+import { inlineQuickJS } from './quickjs-assets.ts';
 import { bundleGraph } from './graph.ts';
 import { collectShippedFiles } from './licences.ts';
 import { removeSolutions } from './remove-solutions.ts';

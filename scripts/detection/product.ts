@@ -5,11 +5,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, normalizePath, type Plugin } from 'vite';
-import { ROOT, runCommand, type CommandResult } from '../command.ts';
-import library from '../library.ts';
+import { ROOT, runCommand, type CommandResult } from '../tools/command.ts';
+import library from '../build/library.ts';
 import { applyEdit, type Edit } from '../mutants/list.ts';
-import { inlineQuickJS } from '../quickjs-assets.ts';
-import { linkPackages, withTemporaryFolder } from '../source-copy.ts';
+import { inlineQuickJS } from '../build/quickjs-assets.ts';
+import { linkPackages, withTemporaryFolder } from '../tools/source-copy.ts';
 import { readOutcome, type Outcome } from './outcome.ts';
 import type { SuiteCommand } from './suite.ts';
 

@@ -3,7 +3,7 @@
  * own patched build, so the system's is driven through Firefox's native WebDriver BiDi.
  */
 import puppeteer from 'puppeteer-core';
-import { findSystemFirefox } from '../browser.ts';
+import { findSystemFirefox } from '../tools/browser.ts';
 import { WINDOW, type EngineLauncher, type OpenedEngine } from './engine.ts';
 import { openBundledFirefox, toTab } from './playwright.ts';
 

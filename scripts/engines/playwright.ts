@@ -1,7 +1,7 @@
 /** Engines that Playwright drives: Chromium, and its own builds of Firefox and WebKit. */
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
 import { existsSync } from 'node:fs';
-import { BROWSER_ARGS, findBrowser } from '../browser.ts';
+import { BROWSER_ARGS, findBrowser } from '../tools/browser.ts';
 import { WINDOW, type EngineLauncher, type OpenedEngine, type Tab } from './engine.ts';
 
 export const systemChromium: EngineLauncher = {

@@ -4,7 +4,7 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import type { EngineLauncher, OpenedEngine } from './engine.ts';
-import { findOnPath } from '../browser.ts';
+import { findOnPath } from '../tools/browser.ts';
 import { openBundledWebKit } from './playwright.ts';
 import { stopProcess, openScreen, startOnPort } from './processes.ts';
 import { openSession } from './webdriver.ts';

@@ -17,7 +17,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 
 export interface Mutant {
   readonly name: string;

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import type { JsonTestResults } from 'vitest/node';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { DEPTH } from '../../sim-core/testing/depth.ts';
-import { runCommand, tool } from '../command.ts';
+import { runCommand, tool } from '../tools/command.ts';
 
 export interface TestSetup {
   /** The folder of the copy. */

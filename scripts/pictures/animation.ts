@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import sharp from 'sharp';
 import { assert } from '../../sim-core/base/assert.ts';
 import { ms } from '../../sim-core/base/time.ts';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 import { openLink } from './picture.ts';
 
 const WINDOW = { width: 1240, height: 720 };

@@ -2,7 +2,7 @@
 import type { Browser } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 import { waitForIdle } from './picture.ts';
 
 /** Icon width in pixels, and the fraction that the drawing fills. A mask may crop 20% per side. */

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 import { listCodeBlocks, parseMarkdown } from '../manual/markdown.ts';
 
 /** Returns the texts of a page's named code blocks, by name. */

@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 import { listPages } from '../manual/contents.ts';
 import { listLocalLinks } from '../manual/links.ts';
 import { parseMarkdown } from '../manual/markdown.ts';
-import { PICTURES } from './all.ts';
+import { PICTURES } from './lists/all.ts';
 
 const FOLDER = 'docs/pictures';
 const ANIMATION = 'stale-read.gif';

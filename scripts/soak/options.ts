@@ -1,6 +1,6 @@
 /** Command-line options of `npm run soak`. */
-import { parseNumber, readArguments, type Arguments } from '../../cli/arguments.ts';
-import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shard-file.ts';
+import { parseNumber, readArguments, type Arguments } from '../../cli/input/arguments.ts';
+import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shards/shard-file.ts';
 import { SCENARIOS as LIVE } from '../../scenarios/live-scenarios.ts';
 import { MODELS } from '../../scenarios/models/all.ts';
 import type { Model } from '../../scenarios/models/define/model.ts';

@@ -1,6 +1,6 @@
 /** A soak with a fixed number of tasks has the same result on any number of machines. */
 import { describe, expect, test } from 'vitest';
-import { reportSoak } from '../../cli/soak-result.ts';
+import { reportSoak } from '../../cli/shards/soak-result.ts';
 import { parseSoakOptions } from './options.ts';
 import { toPlannedStage, runStages, type Stage } from './tasks.ts';
 import { randomRunStage, SCENARIOS } from './stages.ts';

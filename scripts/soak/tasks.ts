@@ -1,14 +1,14 @@
 /**
  * Soak with a fixed number of tasks. Its result depends only on the seed, so it can be sharded
- * across machines. `cli/soak-result.ts` merges the shards' results.
+ * across machines. `cli/shards/soak-result.ts` merges the shards' results.
  */
-import { isInShard } from '../../cli/shard-file.ts';
+import { isInShard } from '../../cli/shards/shard-file.ts';
 import {
   addCounts,
   type Counts,
   type PlannedStage,
   type SoakProgress,
-} from '../../cli/soak-result.ts';
+} from '../../cli/shards/soak-result.ts';
 import type { Shard } from '../../sim-core/jobs/job.ts';
 
 export interface Stage extends PlannedStage {

@@ -5,7 +5,7 @@
  * unaffected.
  */
 import { sep } from 'node:path';
-import { interceptNondeterminism } from '../../cli/nondeterminism.ts';
+import { interceptNondeterminism } from '../../cli/input/nondeterminism.ts';
 
 /** The file that steps state machines. It is on the call stack whenever a rule is running. */
 const STEPPER = ['sim-core', 'kernel', 'stepper.ts'].join(sep);

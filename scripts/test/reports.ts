@@ -1,6 +1,6 @@
 /** The failed files and the flaky tests in the JSON reports of Vitest and Playwright. */
 import { relative, sep } from 'node:path';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 import { parseReport, type VitestReport } from './tally.ts';
 
 export interface BrowserTest {

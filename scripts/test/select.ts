@@ -1,7 +1,7 @@
 /** Selects test tiers, stages, files and the depth from the runner's arguments. */
 import { posix } from 'node:path';
-import { readArguments } from '../../cli/arguments.ts';
-import { parseSharding } from '../../cli/shard-file.ts';
+import { readArguments } from '../../cli/input/arguments.ts';
+import { parseSharding } from '../../cli/shards/shard-file.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { DEPTH, isHash, listDeepLessons } from '../../sim-core/testing/depth.ts';
 import { findFamilies, readText } from '../../sim-core/testing/repository.ts';

@@ -2,9 +2,9 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findBrowser, findOrInstallFirefox } from '../browser.ts';
-import { runCommand, tool, type ToolCommand } from '../command.ts';
-import { findOrInstallGo } from '../go.ts';
+import { findBrowser, findOrInstallFirefox } from '../tools/browser.ts';
+import { runCommand, tool, type ToolCommand } from '../tools/command.ts';
+import { findOrInstallGo } from '../tools/go.ts';
 import { readPlaywrightTimes, readVitestTimes, type FileTimes } from './cpu-report.ts';
 import { listFailedBrowserFiles, listFailedUnitFiles, listFlakyTests } from './reports.ts';
 import { ONE_FAILED, countCheck, countPlaywright, countVitest, type TestCounts } from './tally.ts';

@@ -1,7 +1,7 @@
 /** What the test runner prints: progress, flaky tests and the commands that repeat failures. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 import { startProgress } from './progress.ts';
 import { listFailedBrowserFiles, listFailedUnitFiles, listFlakyTests } from './reports.ts';
 import { formatFailures, formatSummary } from './summary.ts';

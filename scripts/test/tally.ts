@@ -1,5 +1,5 @@
 /** Counts of passed, failed and skipped tests, parsed from test runner reports. */
-import type { CommandResult } from '../command.ts';
+import type { CommandResult } from '../tools/command.ts';
 
 export interface TestCounts {
   readonly passed: number;

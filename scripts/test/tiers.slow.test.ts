@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT, tool } from '../command.ts';
+import { ROOT, tool } from '../tools/command.ts';
 import { readRepository } from '../tidy/repository.ts';
 import { selectTests } from './select.ts';
 import { TIERS } from './stages.ts';

@@ -1,7 +1,7 @@
 /** Runs a script of `package.json` as `npm run` does, but without a shell. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, runCommand, tool, type CommandResult } from '../command.ts';
+import { ROOT, runCommand, tool, type CommandResult } from '../tools/command.ts';
 
 export function runNpmScript(name: string, ...args: readonly string[]): Promise<CommandResult> {
   const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ROOT, runCommand, tool } from '../command.ts';
+import { ROOT, runCommand, tool } from '../tools/command.ts';
 
 /** A temporary repository of violations, with our lint configuration. */
 let badRepository = '';

@@ -1,7 +1,7 @@
 /** The repository's text files, excluding installed packages and build output. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../command.ts';
+import { ROOT } from '../tools/command.ts';
 
 export interface File {
   /** Path relative to the root, with `/`. */

@@ -6,14 +6,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { countAvailableCores } from '../../cli/available-cores.ts';
+import { countAvailableCores } from '../../cli/threads/available-cores.ts';
 import { ThreadPool } from '../../cli/threads/pool.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { summarizeSearches, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
 import { openJob } from '../../sim-core/jobs/execute.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { SearchReport } from '../../sim-core/reports/search.ts';
-import { bundle } from '../bundle.ts';
+import { bundle } from '../build/bundle.ts';
 import { createSearchRequest } from '../../scenarios/testing/stored/search-request.ts';
 
 export interface SearchPool {

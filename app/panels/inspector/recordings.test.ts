@@ -7,7 +7,7 @@ import { STEP, type Content } from '../../../sim-core/trace/annotations.ts';
 import { transcript } from '../../../sim-core/trace/words/transcript.ts';
 import { findOtherEnd } from '../../model/axis/other-end.ts';
 import { listVisibleEvents } from '../../model/axis/steps.ts';
-import { formatPosition } from '../../routes/lab/position.ts';
+import { formatPosition } from '../../routes/lab/transport/position.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
 import { openRecording } from '../../model/run/open-recording.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';

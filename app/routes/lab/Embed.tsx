@@ -12,12 +12,12 @@ import { StepList } from '../../panels/story/StepList.tsx';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { useMedia } from '../../ui/page/use-media.ts';
 import { KEYS, startKeys } from './keys/keys.ts';
-import { EditMenus } from './DiagramOverlay.tsx';
+import { EditMenus } from './diagram/DiagramOverlay.tsx';
 import { UndoChip } from './header/ChangesChip.tsx';
 import { MainView } from './MainView.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Skeleton } from './Skeleton.tsx';
-import { Transport } from './Transport.tsx';
+import { Transport } from './transport/Transport.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './embed.module.css';
 

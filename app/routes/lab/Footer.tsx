@@ -10,11 +10,11 @@ import { Stepper } from '../../panels/stepper/Stepper.tsx';
 import { ChevronIcon } from '../../ui/controls/icons.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
-import { openPanel, useIsPanelOpen } from './keys/panels.ts';
+import { openPanel, useIsPanelOpen } from '../../panels/open-panels.ts';
 import { Splitter } from './Side.tsx';
 import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Transport } from './Transport.tsx';
+import { Transport } from './transport/Transport.tsx';
 import { PHONE, ROOMY, useMedia } from '../../ui/page/use-media.ts';
 import styles from './foot.module.css';
 

@@ -13,7 +13,7 @@ import { current } from '../../session/current.ts';
 import { player, stopInspecting, type Player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { NARROW, useMedia } from '../../ui/page/use-media.ts';
-import { useIsPanelOpen } from './keys/panels.ts';
+import { useIsPanelOpen } from '../../panels/open-panels.ts';
 import styles from './inspector-overlay.module.css';
 
 export interface InspectorOverlayProps {

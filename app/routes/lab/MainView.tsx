@@ -6,7 +6,7 @@ import { Diagram } from '../../panels/diagram/Diagram.tsx';
 import { player } from '../../session/player.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
-import { DiagramOverlay } from './DiagramOverlay.tsx';
+import { DiagramOverlay } from './diagram/DiagramOverlay.tsx';
 import { Drawable } from './Drawable.tsx';
 
 const Topology = lazyComponent(

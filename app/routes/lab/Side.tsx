@@ -2,7 +2,7 @@
 import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import { SideIcon } from '../../ui/controls/icons.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
-import { openPanel, useIsPanelOpen } from './keys/panels.ts';
+import { openPanel, useIsPanelOpen } from '../../panels/open-panels.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { NARROW, useMedia } from '../../ui/page/use-media.ts';
 import { WindowButton } from '../../ui/controls/OverlayButton.tsx';

@@ -5,7 +5,7 @@
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import type { Size } from '../../ui/page/use-size.ts';
-import { LIMITS, openPanel, resetSize, resize, type PanelName } from './keys/panels.ts';
+import { LIMITS, openPanel, resetSize, resize, type PanelName } from '../../panels/open-panels.ts';
 import styles from './splitter.module.css';
 
 export interface SplitterProps {

@@ -1,6 +1,6 @@
 /** Grid row geometry and playhead time formatting. */
 import { expect, it } from 'vitest';
-import { formatPosition } from './position.ts';
+import { formatPosition } from './transport/position.ts';
 import {
   bodyHeight,
   ROW,

@@ -13,7 +13,7 @@ import {
 } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { toExploreHash } from '../../session/routes.ts';
-import { openPanel } from '../lab/keys/panels.ts';
+import { openPanel } from '../../panels/open-panels.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 
 /** The lab opens at the claim, or else at the time to which the user has rewound. */

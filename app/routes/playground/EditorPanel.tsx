@@ -15,7 +15,7 @@ import { protocolStore } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
-import { keepEditorOpen } from '../lab/keys/panels.ts';
+import { keepEditorOpen } from '../../panels/open-panels.ts';
 import { drafts, isSaved } from './drafts.ts';
 import { editor } from './editor-instance.ts';
 import { EditorFrame } from './EditorFrame.tsx';

@@ -7,7 +7,7 @@ import { useReportError } from '../../ui/failures/Section.tsx';
 import { CLASSIC_IDS, loadClassicSource } from '../../panels/code/classic-source.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { RunStart } from '../../session/protocol/run-source.ts';
-import { keepEditorOpen } from '../lab/keys/panels.ts';
+import { keepEditorOpen } from '../../panels/open-panels.ts';
 import { DraftList } from './DraftList.tsx';
 import { EXAMPLES, STARTER } from './examples.ts';
 import { downloadText, openSourceFile } from './files.ts';

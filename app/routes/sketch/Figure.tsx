@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { stateAnswer } from '../../../sim-core/sketches/notation/answer-key.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './figure.module.css';
-import { layOutSketch } from './figure/lay-out.ts';
+import { layOutSketch } from '../../panels/sketch/figure/lay-out.ts';
 import { PicturePane } from './PicturePane.tsx';
 import type { Exercise } from './use-exercise.ts';
 

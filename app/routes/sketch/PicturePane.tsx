@@ -6,7 +6,7 @@ import { Layer } from '../../model/canvas/Layer.tsx';
 import { onPalette, palette } from '../../model/canvas/palette.ts';
 import { useSize, type Size } from '../../ui/page/use-size.ts';
 import styles from './figure.module.css';
-import type { Picture } from './figure/picture.ts';
+import type { Picture } from '../../panels/sketch/figure/picture.ts';
 import type { Exercise } from './use-exercise.ts';
 
 export interface PicturePaneProps {

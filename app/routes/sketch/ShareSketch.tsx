@@ -22,11 +22,11 @@ import { ShareMethods } from '../../panels/share/ShareTabs.tsx';
 import { toFullUrl } from '../../session/build-link.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useTheme } from '../../ui/controls/theme.ts';
-import { layOutSketch } from './figure/lay-out.ts';
+import { layOutSketch } from '../../panels/sketch/figure/lay-out.ts';
 import { KIND_NAMES } from './kinds.ts';
 import { noteShownSketch } from '../../session/answers/shown-sketches.ts';
 import type { Exercise } from './use-exercise.ts';
-import { printWorksheet } from './worksheet/print-worksheet.ts';
+import { printWorksheet } from '../../panels/sketch/worksheet/print-worksheet.ts';
 
 interface TabProps {
   readonly exercise: Exercise;

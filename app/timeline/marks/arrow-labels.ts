@@ -24,13 +24,18 @@ import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 import { getLabelsOfMessage, type MessageLabels } from '../../model/figure/message-labels.ts';
 import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { getArrowLayout, isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
+import {
+  getArrowLayout,
+  isInFront,
+  type ArrowLayout,
+  type ArrowMark,
+} from './placement/arrow-layout.ts';
 import { bars } from './bars.ts';
-import { isCrossed } from './clear-spots.ts';
-import { groupLabels, joinLabels } from './label-groups.ts';
-import { findCovered, showsDetails } from './lane-boxes.ts';
+import { isCrossed } from './placement/clear-spots.ts';
+import { groupLabels, joinLabels } from './placement/label-groups.ts';
+import { findCovered, showsDetails } from './placement/lane-boxes.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
-import { findLeaderBehind } from './box-labels.ts';
+import { findLeaderBehind } from './placement/box-labels.ts';
 import { steps } from './steps.ts';
 import { getFocus } from '../plot/focus.ts';
 import { isBroadcast } from '../../model/figure/fold/exchanges.ts';

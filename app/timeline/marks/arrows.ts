@@ -12,7 +12,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
 import { labelArrows } from './arrow-labels.ts';
-import { getArrowLayout, type ArrowMark } from './arrow-layout.ts';
+import { getArrowLayout, type ArrowMark } from './placement/arrow-layout.ts';
 import { paintArrow, paintArrowLabel, paintReason } from './paint-arrows.ts';
 
 export interface Arrows {

@@ -23,11 +23,11 @@ import {
 } from '../../model/canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
-import { isCrossed, isDense, listClearSpots, listSpots } from './clear-spots.ts';
+import { isCrossed, isDense, listClearSpots, listSpots } from './placement/clear-spots.ts';
 import { getDotBoxes } from './dots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { getLaneBoxes, locateCallEnd, findCovered, showsDetails } from './lane-boxes.ts';
-import { getRoute, type Route } from './order-route.ts';
+import { getLaneBoxes, locateCallEnd, findCovered, showsDetails } from './placement/lane-boxes.ts';
+import { getRoute, type Route } from './placement/order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import {

@@ -14,7 +14,7 @@ import { getBatches, type Batch } from '../../model/trace-index/batches.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { barBox, getBarLevel } from '../plot/row-layout.ts';
-import { getArrowLayout } from './arrow-layout.ts';
+import { getArrowLayout } from './placement/arrow-layout.ts';
 
 export interface BatchMark {
   readonly isSelected: boolean;

@@ -15,9 +15,9 @@ import type { Palette } from '../../model/canvas/palette.ts';
 import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getFocus } from '../plot/focus.ts';
-import { isMessageHidden } from './arrow-layout.ts';
+import { isMessageHidden } from './placement/arrow-layout.ts';
 import { findEventY } from './spans/span-rows.ts';
-import { showsDetails } from './lane-boxes.ts';
+import { showsDetails } from './placement/lane-boxes.ts';
 import { getTimeouts } from '../plot/timeouts.ts';
 import { getDrawings } from '../../model/trace-index/drawings.ts';
 

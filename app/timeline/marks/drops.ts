@@ -17,8 +17,8 @@ import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getTagSide } from './executions.ts';
-import { getArrowLayout } from './arrow-layout.ts';
-import { isCrossed } from './clear-spots.ts';
+import { getArrowLayout } from './placement/arrow-layout.ts';
+import { isCrossed } from './placement/clear-spots.ts';
 
 export interface DropMark extends Point {
   /** The `dropped` facts at this point, in order. */

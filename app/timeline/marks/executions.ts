@@ -23,11 +23,11 @@ import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { findMessageBehind } from '../../model/figure/key-messages.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { isMessageHidden } from './arrow-layout.ts';
+import { isMessageHidden } from './placement/arrow-layout.ts';
 import { listHandlerSends } from '../../model/figure/frames/frames.ts';
 import { hasCommands } from '../../model/trace-index/logs/log-parts.ts';
-import { showsDetails } from './lane-boxes.ts';
-import { isCrossed } from './clear-spots.ts';
+import { showsDetails } from './placement/lane-boxes.ts';
+import { isCrossed } from './placement/clear-spots.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;

@@ -15,7 +15,7 @@ import {
 import type { Drawing } from '../plot/drawing.ts';
 import { boxAround, line } from '../../model/canvas/geometry.ts';
 import type { Box, Label, Polyline, Point } from '../../model/canvas/geometry.ts';
-import { getRoute, type Route, type RouteStop } from './order-route.ts';
+import { getRoute, type Route, type RouteStop } from './placement/order-route.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import { toneColor, type Palette } from '../../model/canvas/palette.ts';
 import {

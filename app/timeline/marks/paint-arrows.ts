@@ -6,7 +6,7 @@ import { arrowHead, between, clipX, distance, line } from '../../model/canvas/ge
 import type { Label, Point } from '../../model/canvas/geometry.ts';
 import { labelBox } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
-import type { ArrowMark } from './arrow-layout.ts';
+import type { ArrowMark } from './placement/arrow-layout.ts';
 
 /** Opacity of messages between servers, and of heartbeats. */
 const QUIET_OPACITY = 0.62;

@@ -26,8 +26,8 @@ import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { findFirst, labelBox, CHARACTER_WIDTH } from '../../model/canvas/label-placer.ts';
 import { getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
-import { placeAlongBox } from './box-labels.ts';
-import { listClearSpots } from './clear-spots.ts';
+import { placeAlongBox } from './placement/box-labels.ts';
+import { listClearSpots } from './placement/clear-spots.ts';
 import { shorten } from '../../model/text/shorten.ts';
 import type { Arrows } from './arrows.ts';
 

@@ -6,7 +6,7 @@
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getTraceIndex, type TraceIndex } from '../../model/trace-index/trace-index.ts';
-import type { ArrowPath } from './arrow-path.ts';
+import type { ArrowPath } from './placement/arrow-path.ts';
 import { fillPath, strokeBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import type { Drawing, PreviousRun } from '../plot/drawing.ts';
 import { arrowHead, clipX, line, towards } from '../../model/canvas/geometry.ts';

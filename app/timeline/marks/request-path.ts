@@ -12,7 +12,7 @@ import { line, type Polyline } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import type { Row } from '../plot/row-layout.ts';
-import { measureLane } from './lane-boxes.ts';
+import { measureLane } from './placement/lane-boxes.ts';
 import { arrows } from './arrows.ts';
 
 export interface RequestPathMark {

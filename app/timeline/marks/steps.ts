@@ -13,10 +13,10 @@ import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
-import { computeArrowPath } from './arrow-path.ts';
-import { findCovered, measureLane } from './lane-boxes.ts';
+import { computeArrowPath } from './placement/arrow-path.ts';
+import { findCovered, measureLane } from './placement/lane-boxes.ts';
 import { getStrips } from '../plot/partition-strips.ts';
-import { placeSteps, STEP_RADIUS, type Caption } from './step-places.ts';
+import { placeSteps, STEP_RADIUS, type Caption } from './placement/step-places.ts';
 
 export { STEP_RADIUS };
 

@@ -7,8 +7,8 @@ import { listFoldedWaits, type FoldedWait } from '../../model/figure/fold/waits.
 import type { Drawing } from '../plot/drawing.ts';
 import { getFocus } from '../plot/focus.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
-import { getArrowLayout } from './arrow-layout.ts';
-import { measureLane } from './lane-boxes.ts';
+import { getArrowLayout } from './placement/arrow-layout.ts';
+import { measureLane } from './placement/lane-boxes.ts';
 
 export interface WaitMark extends Box {
   /** The delivery of the folded reply that ends the wait. */

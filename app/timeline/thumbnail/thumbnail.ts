@@ -12,7 +12,7 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { findStoryView } from '../../model/run/story-view.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { computeLayout } from '../layout.ts';
-import { isInFront } from '../marks/arrow-layout.ts';
+import { isInFront } from '../marks/placement/arrow-layout.ts';
 import { DEFAULT_DISPLAY } from '../plot/drawing.ts';
 import { MARKS, type Scene } from '../scene.ts';
 

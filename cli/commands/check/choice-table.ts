@@ -5,7 +5,7 @@
 import { formatRate } from '../../../sim-core/base/text/format.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
-import { formatBlock, type Terminal } from '../../terminal.ts';
+import { formatBlock, type Terminal } from '../../terminal/terminal.ts';
 
 /** Returns '' if the lesson has no outcome table. `rows` may include other lessons. */
 export function formatChoiceTable(

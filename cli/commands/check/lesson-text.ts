@@ -3,8 +3,8 @@ import { count } from '../../../sim-core/base/text/format.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
-import { describeVerdict } from '../../describe-verdict.ts';
-import { alignRows, indent, type Ink, type Terminal } from '../../terminal.ts';
+import { describeVerdict } from '../../terminal/describe-verdict.ts';
+import { alignRows, indent, type Ink, type Terminal } from '../../terminal/terminal.ts';
 import { formatChoiceTable } from './choice-table.ts';
 import { describeCoverageLimits } from '../../../sim-core/lesson/words/describe-budgets.ts';
 

@@ -3,7 +3,7 @@ import { DEFAULT_CHECK_SEEDS, DEFAULT_CHECK_STATES } from '../../../sim-core/les
 import { DEFAULT_EFFORT } from '../../../sim-core/reports/guided.ts';
 import { formatCommand } from '../../protocol/format-command.ts';
 import type { ProtocolOrigin } from '../../protocol/load.ts';
-import { toParameterFlags } from '../../read-parameters.ts';
+import { toParameterFlags } from '../../input/read-parameters.ts';
 import type { Limits } from './shards.ts';
 
 const MAX_LINK_LENGTH = 10_000;

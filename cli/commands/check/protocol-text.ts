@@ -13,7 +13,13 @@ import {
   describeVarying,
   ENDLESS_GROWTH,
 } from '../../../sim-core/reports/search.ts';
-import { formatBlock, formatFacts, type Fact, type Ink, type Terminal } from '../../terminal.ts';
+import {
+  formatBlock,
+  formatFacts,
+  type Fact,
+  type Ink,
+  type Terminal,
+} from '../../terminal/terminal.ts';
 import { replaceLongLink } from './long-link.ts';
 import { describeThrow, formatSummary, type CheckedProtocols } from './summary.ts';
 import { describeBudgets } from '../../../sim-core/lesson/words/describe-budgets.ts';

@@ -8,7 +8,7 @@ import {
   LESSONS_CHANGED,
   type ShardSet,
   type ShardWork,
-} from '../../shard-file.ts';
+} from '../../shards/shard-file.ts';
 
 export interface Limits {
   readonly seeds: number;

@@ -13,8 +13,14 @@ import { DEFAULT_STATES, SEEDS_TO_TRY } from '../../../sim-core/reports/search.t
 import { applyStrict } from '../../../sim-core/reports/strict.ts';
 import { formatCommand, toArgument } from '../../protocol/format-command.ts';
 import { quoteLine, type ProtocolOrigin, type ProtocolScenario } from '../../protocol/load.ts';
-import { toParameterFlags } from '../../read-parameters.ts';
-import { formatBlock, formatTable, indent, type Ink, type Terminal } from '../../terminal.ts';
+import { toParameterFlags } from '../../input/read-parameters.ts';
+import {
+  formatBlock,
+  formatTable,
+  indent,
+  type Ink,
+  type Terminal,
+} from '../../terminal/terminal.ts';
 import { replaceLongLink } from './long-link.ts';
 import type { Limits } from './shards.ts';
 

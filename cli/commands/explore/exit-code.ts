@@ -6,7 +6,7 @@ import { printable } from '../../../sim-core/base/text/quoted.ts';
 import type { Finding, SearchResult } from '../../../sim-core/reports/search.ts';
 import { isObservationInSearch } from '../../../sim-core/lesson/observation.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
-import { commandResult, type CommandResult } from '../../command-result.ts';
+import { commandResult, type CommandResult } from '../../terminal/command-result.ts';
 import type { ExploreRequest } from './request.ts';
 
 const ADDED_CLAIMS = [NO_ERRORS, CALLS_RETURN];

@@ -10,8 +10,8 @@ import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { getLivenessModel, type MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { replayExample } from '../../../sim-core/run/steps/example.ts';
 import { writeRunLink } from '../../../sim-core/spec/link.ts';
-import type { Arguments } from '../../arguments.ts';
-import { inputError, toJson, type CommandResult } from '../../command-result.ts';
+import type { Arguments } from '../../input/arguments.ts';
+import { inputError, toJson, type CommandResult } from '../../terminal/command-result.ts';
 import {
   formatFacts,
   type Fact,
@@ -20,7 +20,7 @@ import {
   indent,
   withProgress,
   type Terminal,
-} from '../../terminal.ts';
+} from '../../terminal/terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { toSubject } from './request.ts';
 import { describeModel, ONE_READING, type ExploreContext } from './states.ts';

@@ -22,8 +22,8 @@ import { isModelId } from '../../../sim-core/spec/model-id.ts';
 import { fixParameters } from '../../../sim-core/run/fix-parameters.ts';
 import { parseSpec } from '../../../sim-core/spec/schema.ts';
 import type { Settings } from '../../../sim-core/spec/spec.ts';
-import { parseNumber, type Arguments } from '../../arguments.ts';
-import { readParameters } from '../../read-parameters.ts';
+import { parseNumber, type Arguments } from '../../input/arguments.ts';
+import { readParameters } from '../../input/read-parameters.ts';
 
 /** All inputs that determine the result, as plain data. */
 export interface ExploreRequest {

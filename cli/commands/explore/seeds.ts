@@ -7,9 +7,9 @@ import { describeObservation, isObservation } from '../../../sim-core/lesson/obs
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/words/verdict-flags.ts';
-import { inputError, toJson, type CommandResult } from '../../command-result.ts';
-import { describeVerdict } from '../../describe-verdict.ts';
-import { formatBlock, formatTable, withProgress, type Terminal } from '../../terminal.ts';
+import { inputError, toJson, type CommandResult } from '../../terminal/command-result.ts';
+import { describeVerdict } from '../../terminal/describe-verdict.ts';
+import { formatBlock, formatTable, withProgress, type Terminal } from '../../terminal/terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { toSubject } from './request.ts';
 import type { ExploreContext } from './states.ts';

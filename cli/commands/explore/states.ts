@@ -32,8 +32,8 @@ import {
 } from '../../../sim-core/lesson/observation.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/words/verdict-flags.ts';
 import { findTiming, replayExample } from '../../../sim-core/run/steps/example.ts';
-import { toJson, type CommandResult } from '../../command-result.ts';
-import { describeVerdict } from '../../describe-verdict.ts';
+import { toJson, type CommandResult } from '../../terminal/command-result.ts';
+import { describeVerdict } from '../../terminal/describe-verdict.ts';
 import {
   formatFacts,
   type Fact,
@@ -41,7 +41,7 @@ import {
   indent,
   formatTable,
   type Terminal,
-} from '../../terminal.ts';
+} from '../../terminal/terminal.ts';
 import { describePublished, findPublishedCommand } from './published.ts';
 import { type ExploreRequest, type SearchTarget } from './request.ts';
 import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code.ts';

@@ -22,8 +22,8 @@ import {
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/words/verdict-flags.ts';
 import { whyNotModelChecked } from '../../../sim-core/run/display/claim-coverage.ts';
-import { toJson, type CommandResult } from '../../command-result.ts';
-import { formatFacts, type Fact, formatBlock } from '../../terminal.ts';
+import { toJson, type CommandResult } from '../../terminal/command-result.ts';
+import { formatFacts, type Fact, formatBlock } from '../../terminal/terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { buildClaimReport, formatCounterexample } from './states.ts';
 import type { Counterexample, ExploreContext } from './states.ts';

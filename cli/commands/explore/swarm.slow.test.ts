@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { getMaxTimeouts } from '../../../sim-core/lesson/budgets.ts';
 import { isDue } from '../../../sim-core/testing/depth.ts';
-import { loadKnownLessons, loadMatchingScenarios } from '../../library.ts';
+import { loadKnownLessons, loadMatchingScenarios } from '../../input/library.ts';
 import { merge } from '../merge.ts';
 import { loadProtocolArguments } from '../../protocol/arguments.ts';
 import { runLightcone } from '../../testing/command.ts';

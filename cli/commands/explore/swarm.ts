@@ -16,13 +16,13 @@ import {
 import { isObservationInSearch } from '../../../sim-core/lesson/observation.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
-import { parseNumber, readArguments, readCount, type Arguments } from '../../arguments.ts';
-import { getOptions } from '../../command-options.ts';
-import { countAvailableCores } from '../../available-cores.ts';
-import { formatResult, inputError, type CommandResult } from '../../command-result.ts';
+import { parseNumber, readArguments, readCount, type Arguments } from '../../input/arguments.ts';
+import { getOptions } from '../../input/command-options.ts';
+import { countAvailableCores } from '../../threads/available-cores.ts';
+import { formatResult, inputError, type CommandResult } from '../../terminal/command-result.ts';
 import { getOrigin } from '../../protocol/load.ts';
-import { parseSharding, writeShard } from '../../shard-file.ts';
-import { throttleProgress, type Terminal } from '../../terminal.ts';
+import { parseSharding, writeShard } from '../../shards/shard-file.ts';
+import { throttleProgress, type Terminal } from '../../terminal/terminal.ts';
 import { MAX_CORES, ThreadPool } from '../../threads/pool.ts';
 import {
   buildTarget,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packCode } from '../../../sim-core/spec/protocol-code.ts';
 import { grade } from '../grade.ts';
-import { openTerminal } from '../../terminal.ts';
+import { openTerminal } from '../../terminal/terminal.ts';
 import { ADA, PAGE } from '../../../grading/downloads/testing/submissions.ts';
 import { write } from './testing/folder.ts';
 

@@ -13,8 +13,8 @@ import {
   PUT,
 } from '../../../grading/class/testing/grade-answers.ts';
 import { toItems } from '../../../grading/downloads/testing/submissions.ts';
-import { findOnPath } from '../../../scripts/browser.ts';
-import { requireCalc } from '../../../scripts/calc.ts';
+import { findOnPath } from '../../../scripts/tools/browser.ts';
+import { requireCalc } from '../../../scripts/tools/calc.ts';
 import { isDue } from '../../../sim-core/testing/depth.ts';
 import { write } from './testing/folder.ts';
 

@@ -23,7 +23,13 @@ import {
 } from '../../../grading/class/summary.ts';
 import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/base/engine-format.ts';
-import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
+import {
+  formatBlock,
+  indent,
+  formatTable,
+  type Ink,
+  type Terminal,
+} from '../../terminal/terminal.ts';
 
 /** Of a run with more than `MAX_STEPS` steps, only the last ones are printed without `--steps`. */
 const MAX_STEPS = 40;

@@ -12,8 +12,8 @@ import { countShared } from '../../../grading/downloads/readers/paths.ts';
 import { isPlatformName } from '../../../grading/downloads/owners/platforms.ts';
 import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { findPackedAnswers } from '../../../sim-core/teaching/read-answers.ts';
-import { describeReadError, isFile } from '../../input.ts';
-import { matchPaths } from '../../wildcard.ts';
+import { describeReadError, isFile } from '../../input/input.ts';
+import { matchPaths } from '../../input/wildcard.ts';
 
 export interface ListedDownload {
   readonly items: readonly DownloadItem[];

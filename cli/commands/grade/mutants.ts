@@ -7,10 +7,15 @@ import type { AssignmentOrigin, GradeAll } from '../../../grading/task.ts';
 import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { errIn } from '../../../sim-core/base/result.ts';
 import type { GradeOptions } from '../../../sim-core/teaching/code-grade.ts';
-import type { Arguments } from '../../arguments.ts';
-import { readBuiltIn } from '../../assignments.ts';
-import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
-import { formatBlock, formatTable, type Terminal } from '../../terminal.ts';
+import type { Arguments } from '../../input/arguments.ts';
+import { readBuiltIn } from '../../input/assignments.ts';
+import {
+  commandResult,
+  inputError,
+  toJson,
+  type CommandResult,
+} from '../../terminal/command-result.ts';
+import { formatBlock, formatTable, type Terminal } from '../../terminal/terminal.ts';
 
 interface Settings {
   readonly gradeAll: GradeAll;

@@ -3,9 +3,9 @@ import type { Subject } from '../../../grading/class/request.ts';
 import { printable } from '../../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import type { GradeOptions } from '../../../sim-core/teaching/code-grade.ts';
-import { readArguments, readCount, readStateLimit, type Arguments } from '../../arguments.ts';
-import { getOptions } from '../../command-options.ts';
-import { readNamedPack } from '../../named-pack.ts';
+import { readArguments, readCount, readStateLimit, type Arguments } from '../../input/arguments.ts';
+import { getOptions } from '../../input/command-options.ts';
+import { readNamedPack } from '../../input/named-pack.ts';
 import { MAX_CORES } from '../../threads/pool.ts';
 
 interface GradeRequest {
@@ -76,7 +76,7 @@ async function readSubject({ values, lists }: Arguments): Promise<Result<Subject
   const [pack, id, file] = ['pack', 'assignment', 'protocol'].map((one) => values.get(one));
   if (file !== undefined) return readOwnAssignment(file, lists.get('role') ?? []);
   if (id === undefined) return pack === undefined ? ok({ known: [] }) : readCourse(pack);
-  const card = (await import('../../assignments.ts')).findAssignment(id);
+  const card = (await import('../../input/assignments.ts')).findAssignment(id);
   return card.ok ? ok({ assignment: { id } }) : card;
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { isDue } from '../../../sim-core/testing/depth.ts';
 import { grade } from '../grade.ts';
-import { openTerminal } from '../../terminal.ts';
+import { openTerminal } from '../../terminal/terminal.ts';
 import { write } from './testing/folder.ts';
 
 const SOLUTION = `import { protocol } from 'lightcone';

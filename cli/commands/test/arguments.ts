@@ -4,13 +4,13 @@ import {
   SETTING_NAMES,
   toFlagName,
   type Settings,
-} from '../../../programs/settings.ts';
+} from '../../../programs/run/settings.ts';
 import { quoted } from '../../../sim-core/base/text/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
-import { readArguments, type Arguments } from '../../arguments.ts';
-import { getOptions } from '../../command-options.ts';
+import { readArguments, type Arguments } from '../../input/arguments.ts';
+import { getOptions } from '../../input/command-options.ts';
 import { formatCommand } from '../../protocol/format-command.ts';
-import { SHARD_OPTIONS } from '../../shard-file.ts';
+import { SHARD_OPTIONS } from '../../shards/shard-file.ts';
 
 /** Maelstrom prints what these ask for. Here, the figure has every message. */
 const LOG_FLAGS = ['log-net-send', 'log-net-recv'];

@@ -1,14 +1,30 @@
 /** The output of `lightcone test`, and of a merge of its shards. */
-import type { Latencies, NodeOutput, RunSize, TestReport } from '../../../programs/options.ts';
+import type {
+  Latencies,
+  NodeOutput,
+  RunSize,
+  TestReport,
+} from '../../../programs/setup/options.ts';
 import { mergeParts, toReport, type TestPart } from '../../../programs/report.ts';
 import { HARD_SEED, nameSeed } from '../../../programs/run/hard-plan.ts';
-import type { Settings } from '../../../programs/settings.ts';
+import type { Settings } from '../../../programs/run/settings.ts';
 import { getItem } from '../../../sim-core/base/checked.ts';
 import { capitalise, countLarge, formatNumber } from '../../../sim-core/base/text/format.ts';
 import { printable } from '../../../sim-core/base/text/quoted.ts';
-import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
-import type { ShardSet, ShardWork } from '../../shard-file.ts';
-import { formatFacts, formatTable, indent, type Fact, type Terminal } from '../../terminal.ts';
+import {
+  commandResult,
+  inputError,
+  toJson,
+  type CommandResult,
+} from '../../terminal/command-result.ts';
+import type { ShardSet, ShardWork } from '../../shards/shard-file.ts';
+import {
+  formatFacts,
+  formatTable,
+  indent,
+  type Fact,
+  type Terminal,
+} from '../../terminal/terminal.ts';
 import { formatVariant, type TypedCommand } from './arguments.ts';
 
 /** Plain data. */

@@ -12,7 +12,7 @@ import {
 import { findSteps } from '../../../sim-core/spec/steps.ts';
 import { writeRunLink } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import type { TestRun } from '../test-run.ts';
+import type { TestRun } from '../driver/test-run.ts';
 
 export interface Counterexample {
   /** The verdict, the steps and the link. */

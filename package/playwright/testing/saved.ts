@@ -10,7 +10,7 @@ import { parseLink } from '../../../sim-core/spec/schema.ts';
 import type { PartialSpec } from '../../../sim-core/spec/spec.ts';
 import { unwrap } from '../../input-error.ts';
 import type { RunInput, RunOptions } from '../../runs.ts';
-import type { Scenario } from '../scenario-types.ts';
+import type { Scenario } from '../driver/scenario-types.ts';
 import { withRequest } from '../../with-protocol.ts';
 import { createStrict } from './strict.ts';
 

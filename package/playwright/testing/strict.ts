@@ -1,9 +1,9 @@
 /** The fixture in Vitest, without a browser. Both test runners call a matcher in the same way. */
 import { expect } from 'vitest';
 import { toAvoid, toHappen, toHold, toViolate } from '../matchers.ts';
-import type { OpenOptions, Scenario, ScenarioInput } from '../scenario-types.ts';
+import type { OpenOptions, Scenario, ScenarioInput } from '../driver/scenario-types.ts';
 import { createScenario, type ScenarioControl, type ScenarioSettings } from '../scenario.ts';
-import { toAlwaysAvoid, toAlwaysHold } from '../search/matchers.ts';
+import { toAlwaysAvoid, toAlwaysHold } from '../search-matchers.ts';
 
 expect.extend({ toHold, toViolate, toHappen, toAvoid, toAlwaysHold, toAlwaysAvoid });
 

@@ -2,7 +2,7 @@
 import { getBuffer } from './bridge/buffer.ts';
 import { structuredClone } from './bridge/clone.ts';
 import { createDate } from './dates.ts';
-import { formatStack } from './ending.ts';
+import { formatStack } from './core/ending.ts';
 import { AbortController, AbortSignal } from './events/abort.ts';
 import { completeDomException } from './events/dom-exception.ts';
 import { CustomEvent, Event, EventTarget } from './events/event-target.ts';
@@ -11,8 +11,8 @@ import { queueMicrotask } from './loop/tasks.ts';
 import { getWebCrypto } from './modules/crypto.ts';
 import { readMember, require } from './modules/registry.ts';
 import { TIMER_FUNCTIONS } from './modules/timers.ts';
-import { random } from './random.ts';
-import { createStub, defineLazily } from './stubs.ts';
+import { random } from './core/random.ts';
+import { createStub, defineLazily } from './core/stubs.ts';
 
 /** The list is fixed, because the host's globals depend on its version and its test runner. */
 const UNSUPPORTED = `Blob BroadcastChannel ByteLengthQueuingStrategy CloseEvent CompressionStream

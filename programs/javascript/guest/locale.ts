@@ -1,7 +1,7 @@
 /** Default locale and time zone, which are American English and UTC on every machine. */
-import type { Callback } from './errors.ts';
+import type { Callback } from './core/errors.ts';
 import { readWallMillis } from './loop/clock.ts';
-import { defineLazily } from './stubs.ts';
+import { defineLazily } from './core/stubs.ts';
 
 const LOCALE = 'en-US';
 

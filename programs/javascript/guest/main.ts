@@ -3,9 +3,9 @@
  * turn of the event loop. The platform cannot use Node's globals, because the realm has none.
  */
 import type { Guest, Main } from '../boundary.ts';
-import { hasEnded } from './ending.ts';
+import { hasEnded } from './core/ending.ts';
 import { installGlobals } from './globals.ts';
-import { host } from './host.ts';
+import { host } from './core/host.ts';
 import { clock, markStart, setClocks } from './loop/clock.ts';
 import { exit, processEvents, reportException } from './loop/failures.ts';
 import { hasReferencedImmediate, runImmediates } from './loop/immediates.ts';

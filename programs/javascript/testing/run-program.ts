@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { ProcessOutput } from '../../output.ts';
-import type { ProcessEnd } from '../../runtime.ts';
+import { ProcessOutput } from '../../process/output.ts';
+import type { ProcessEnd } from '../../process/runtime.ts';
 import { compileJavaScript, type JavaScriptProgram } from '../compile.ts';
 import { createJavaScriptRuntime } from '../runtime.ts';
 

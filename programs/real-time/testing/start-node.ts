@@ -1,7 +1,7 @@
 /** One process in real time, for one test. */
 import { onTestFinished } from 'vitest';
-import type { ProgramLocation } from '../../locate.ts';
-import { ProcessOutput } from '../../output.ts';
+import type { ProgramLocation } from '../../setup/locate.ts';
+import { ProcessOutput } from '../../process/output.ts';
 import { createRealRuntime } from '../runtime.ts';
 
 export async function startNode(location: ProgramLocation, args: readonly string[] = []) {

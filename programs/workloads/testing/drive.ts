@@ -1,6 +1,6 @@
 /** A test driver that runs a workload against a function, one call at a time, without a network. */
 import type { Fields } from '../../../sim-core/base/text/fields.ts';
-import { createDraw } from '../../draw.ts';
+import { createDraw } from '../draw.ts';
 import { WORKLOADS } from '../all.ts';
 import type { Body, Call, Operation, TestWorkload, WorkloadSettings } from '../workload.ts';
 

@@ -1,10 +1,10 @@
 /** The legibility section. It opens each screen in the built page, and scores what is painted. */
 import type { Browser, Page } from '@playwright/test';
-import { bundle } from '../../bundle.ts';
-import { ROOT } from '../../command.ts';
-import { withBuiltPage } from '../built-page.ts';
-import type { Figures } from '../figure.ts';
-import { pickSize } from '../workload.ts';
+import { bundle } from '../../build/bundle.ts';
+import { ROOT } from '../../tools/command.ts';
+import { withBuiltPage } from '../measure/built-page.ts';
+import type { Figures } from '../measure/figure.ts';
+import { pickSize } from '../measure/workload.ts';
 import { drawScreens, listRequiredEvents, SCREEN_KINDS, type Screen } from './screens.ts';
 import { describeScreen, summarise, type ScoredScreen, type ScreenScore } from './summary.ts';
 
@@ -31,7 +31,7 @@ async function* scoreScreens(
   home: string,
   screens: readonly Screen[],
 ): AsyncIterable<ScoredScreen> {
-  const program = await bundle('scripts/bench/legibility-program.ts', 'iife');
+  const program = await bundle('scripts/bench/programs/legibility-program.ts', 'iife');
   let page: Page | null = null;
   try {
     for (const screen of screens) {

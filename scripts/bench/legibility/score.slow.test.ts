@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { line, type Polyline } from '../../../app/model/canvas/geometry.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
-import type { ArrowMark } from '../../../app/timeline/marks/arrow-layout.ts';
+import type { ArrowMark } from '../../../app/timeline/marks/placement/arrow-layout.ts';
 import type { Scene } from '../../../app/timeline/scene.ts';
 import { findHandledDelivery, listHiddenCauses } from './causes.ts';
 import { measureClutter } from './clutter.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { dropAt, sampleRun } from '../../../app/testing/sample-run.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import type { Intervention } from '../../../sim-core/spec/spec.ts';
-import { roundFigure } from '../figure.ts';
+import { roundFigure } from '../measure/figure.ts';
 import { listEditEvents, listEvents } from './required-events.ts';
 import { drawScreens, listRequiredEvents, SCREEN_KINDS } from './screens.ts';
 import { describeScreen, summarise, type ScoredScreen } from './summary.ts';

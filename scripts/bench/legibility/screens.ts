@@ -15,7 +15,7 @@ import { run } from '../../../sim-core/run/run.ts';
 import { writeExploreFields, writeLink } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
-import { ROOT } from '../../command.ts';
+import { ROOT } from '../../tools/command.ts';
 import { createPicker, type Picker } from '../../../scenarios/testing/random/pick.ts';
 import { listEditEvents, listEvents, listWitness, type RequiredEvent } from './required-events.ts';
 

@@ -1,5 +1,5 @@
 /** Legibility figures of all screens, and the description of a screen that fails. */
-import type { Figures } from '../figure.ts';
+import type { Figures } from '../measure/figure.ts';
 import { RULES, type Failure } from './score.ts';
 import { SCREEN_KINDS, type Screen } from './screens.ts';
 

@@ -1,7 +1,7 @@
 /** CPU time and memory of a page and its worker, as Chromium's developer tools report them. */
 import type { CDPSession, Page } from '@playwright/test';
 import { assert } from '../../../sim-core/base/assert.ts';
-import type { Figures } from '../figure.ts';
+import type { Figures } from '../measure/figure.ts';
 
 export interface FrameTimes {
   /** CPU milliseconds of the main thread, from the start of each frame to the next. */

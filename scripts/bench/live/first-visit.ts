@@ -3,11 +3,11 @@
  * live system alternates with a lesson of its family, so that both meet the same machine.
  */
 import type { Browser } from '@playwright/test';
-import { ROOT } from '../../command.ts';
-import { withBuiltPage, type BuiltPage } from '../built-page.ts';
-import { median, type Figures } from '../figure.ts';
-import { LESSON_PICTURE, markFirstPicture } from '../page-load.ts';
-import { pickCases, pickSize } from '../workload.ts';
+import { ROOT } from '../../tools/command.ts';
+import { withBuiltPage, type BuiltPage } from '../measure/built-page.ts';
+import { median, type Figures } from '../measure/figure.ts';
+import { LESSON_PICTURE, markFirstPicture } from '../page/page-load.ts';
+import { pickCases, pickSize } from '../measure/workload.ts';
 import { measureDownloads, type Downloads } from './downloads.ts';
 
 const LESSONS = pickCases([

@@ -9,10 +9,10 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import { CORRECT } from '../../../sim-core/lesson/live.ts';
 import { LivePlayer } from '../../../sim-core/run/live/player.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
-import { ROOT } from '../../command.ts';
-import { withBuiltPage } from '../built-page.ts';
-import { median, percentile, type Figures } from '../figure.ts';
-import { pickSize } from '../workload.ts';
+import { ROOT } from '../../tools/command.ts';
+import { withBuiltPage } from '../measure/built-page.ts';
+import { median, percentile, type Figures } from '../measure/figure.ts';
+import { pickSize } from '../measure/workload.ts';
 import { measureFrames, measureMemory } from './devtools.ts';
 
 const LECTURE = pickSize({ seconds: 3600, actions: 200 }, { seconds: 50, actions: 10 });

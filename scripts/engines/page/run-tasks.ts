@@ -1,9 +1,9 @@
 /** Runs the tasks on the built page, in each browser, and prints the results. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PAGE, servePage, type PageServer } from '../../../cli/page-server.ts';
-import { bundle } from '../../bundle.ts';
-import { runCommand } from '../../command.ts';
+import { PAGE, servePage, type PageServer } from '../../../cli/server/page-server.ts';
+import { bundle } from '../../build/bundle.ts';
+import { runCommand } from '../../tools/command.ts';
 import type { OpenedEngine } from '../engine.ts';
 import type { PageTask } from './tasks.ts';
 import { createUser } from './user.ts';

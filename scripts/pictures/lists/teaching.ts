@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { ROOT } from '../../command.ts';
+import { ROOT } from '../../tools/command.ts';
 import { openFiles, openLink, type PictureList } from '../picture.ts';
 
 const CLASS = join(ROOT, 'examples/class');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runTest } from '../../../programs/test-nodes.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
-import { ROOT } from '../../command.ts';
+import { ROOT } from '../../tools/command.ts';
 import { findPrintedLink, readExamples, withExamples } from '../examples.ts';
 import { findDiagram, openFiles, openLink, type PictureList } from '../picture.ts';
 

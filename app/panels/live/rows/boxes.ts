@@ -21,7 +21,7 @@ import { partitions, type PartitionMark } from '../../../timeline/marks/partitio
 import { STEP_RADIUS } from '../../../timeline/marks/steps.ts';
 import type { WaitMark } from '../../../timeline/marks/waits.ts';
 import type { Row } from '../../../timeline/plot/row-layout.ts';
-import { getLaneBoxes, PADDING } from '../../../timeline/marks/lane-boxes.ts';
+import { getLaneBoxes, PADDING } from '../../../timeline/marks/placement/lane-boxes.ts';
 import type { BandMark } from '../../../timeline/marks/lane/bands.ts';
 import type { Drawing } from '../../../timeline/plot/drawing.ts';
 import type { LiveFigure } from './figure.ts';

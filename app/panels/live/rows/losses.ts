@@ -4,7 +4,7 @@ import { boxAround, type Label, type Point } from '../../../model/canvas/geometr
 import { findFirst } from '../../../model/canvas/label-placer.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
 import { placeReason } from '../../../timeline/marks/arrow-labels.ts';
-import { getArrowLayout, type ArrowMark } from '../../../timeline/marks/arrow-layout.ts';
+import { getArrowLayout, type ArrowMark } from '../../../timeline/marks/placement/arrow-layout.ts';
 import type { Drawing } from '../../../timeline/plot/drawing.ts';
 import { getFocus } from '../../../timeline/plot/focus.ts';
 

@@ -1,13 +1,13 @@
 /** The discs of the live timeline. A disc keeps its place beside its event while that is free. */
 import { boxAround, type Point } from '../../../model/canvas/geometry.ts';
-import { findCovered, measureLane } from '../../../timeline/marks/lane-boxes.ts';
+import { findCovered, measureLane } from '../../../timeline/marks/placement/lane-boxes.ts';
 import {
   listBoxes,
   placeSteps,
   type Caption,
   type StepPlace,
   type StepTarget,
-} from '../../../timeline/marks/step-places.ts';
+} from '../../../timeline/marks/placement/step-places.ts';
 import {
   locateStep,
   STEP_RADIUS,

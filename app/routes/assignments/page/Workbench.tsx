@@ -6,7 +6,7 @@ import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import { Section } from '../../../ui/failures/Section.tsx';
 import type { GradingRequest } from '../../../worker/assignment-messages.ts';
 import { EditorFrame } from '../../playground/EditorFrame.tsx';
-import { PlaygroundLayout } from '../../playground/page/PlaygroundLayout.tsx';
+import { PlaygroundLayout } from '../../lab/playground/PlaygroundLayout.tsx';
 import { isSourceFile } from '../../../session/protocol/source-file.ts';
 import { Controls } from './Controls.tsx';
 import type { LinkedAssignment } from './find-assignment.ts';

@@ -8,7 +8,7 @@ import type { OpenRun } from '../../../model/run/open-run.ts';
 import { intervene, undo } from '../../../session/change-run.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { NARROW, useMedia } from '../../../ui/page/use-media.ts';
-import { openPanel } from '../keys/panels.ts';
+import { openPanel } from '../../../panels/open-panels.ts';
 import styles from './changes-chip.module.css';
 
 /** The chip of a screen without panels. It appears after the user's first edit. */

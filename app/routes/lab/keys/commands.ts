@@ -2,7 +2,7 @@
 import { MAX_SEED } from '../../../../sim-core/base/random/rng.ts';
 import { findSteps } from '../../../../sim-core/spec/steps.ts';
 import { KEYS, READ_ONLY_KEYS, type Key } from './keys.ts';
-import { showTable } from './panels.ts';
+import { showTable } from '../../../panels/open-panels.ts';
 import { showVerdict, step } from '../../../session/navigate.ts';
 import { presentView } from '../../../session/presenting.ts';
 import {

@@ -12,7 +12,7 @@ import { newSeed } from '../../../session/seeds.ts';
 import { fitSelection, followMessage, nextVariant, nextVerdict, panBy, zoomBy } from './actions.ts';
 import { stepInStory } from '../../../session/story-steps.ts';
 import { keyName } from '../../../ui/page/key-name.ts';
-import { showTable } from './panels.ts';
+import { showTable } from '../../../panels/open-panels.ts';
 import {
   clear,
   crashNode,

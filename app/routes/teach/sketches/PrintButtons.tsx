@@ -6,7 +6,7 @@ import { reportPageError } from '../../../ui/failures/page-error.ts';
 import { load } from '../../../ui/page/loads.ts';
 import controls from '../../../ui/style/controls.module.css';
 
-const loadPrinter = load(() => import('../../sketch/worksheet/print-worksheet.ts'));
+const loadPrinter = load(() => import('../../../panels/sketch/worksheet/print-worksheet.ts'));
 
 interface PrintProps {
   readonly step: SketchStep;

@@ -12,8 +12,8 @@ import {
   getThreadActivity,
   type BlockedInterval,
 } from '../../../model/trace-index/thread-activity.ts';
-import { paintOnLeader, placeAlongBox, placeInBox } from '../box-labels.ts';
-import { getLaneBoxes, isNameless, showsDetails, type LaneBox } from '../lane-boxes.ts';
+import { paintOnLeader, placeAlongBox, placeInBox } from '../placement/box-labels.ts';
+import { getLaneBoxes, isNameless, showsDetails, type LaneBox } from '../placement/lane-boxes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { contains, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import { labelBox } from '../../../model/canvas/label-placer.ts';

@@ -1,8 +1,8 @@
 /** Busy intervals: a thread processes one input, from dequeuing it until its step. */
-import { getArrowLayout } from '../arrow-layout.ts';
-import { placeAlongBox } from '../box-labels.ts';
+import { getArrowLayout } from '../placement/arrow-layout.ts';
+import { placeAlongBox } from '../placement/box-labels.ts';
 import { listVisibleWaits, MIN_DELAY_WIDTH, selectsDelays } from './inbox.ts';
-import { findVisibleIntervals, intervalBox, measureLane } from '../lane-boxes.ts';
+import { findVisibleIntervals, intervalBox, measureLane } from '../placement/lane-boxes.ts';
 import { getExchanges } from '../../../model/figure/fold/exchanges.ts';
 import { fillBox, strokePath, drawLabel, type Brush } from '../../../model/canvas/brush.ts';
 import {

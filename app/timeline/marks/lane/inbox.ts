@@ -17,8 +17,8 @@ import type { Palette } from '../../../model/canvas/palette.ts';
 import { labelBox } from '../../../model/canvas/label-placer.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import type { Wait } from '../../../model/trace-index/waits.ts';
-import { getArrowLayout } from '../arrow-layout.ts';
-import { measureLane, showsDetails } from '../lane-boxes.ts';
+import { getArrowLayout } from '../placement/arrow-layout.ts';
+import { measureLane, showsDetails } from '../placement/lane-boxes.ts';
 
 export interface InboxMark {
   readonly tiles: readonly TileMark[];

@@ -2,7 +2,7 @@
 import { fillBox, type Brush } from '../../../model/canvas/brush.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Box } from '../../../model/canvas/geometry.ts';
-import { LINE_HALF } from '../lane-boxes.ts';
+import { LINE_HALF } from '../placement/lane-boxes.ts';
 import { findLaneGaps } from './outages.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import type { Row } from '../../plot/row-layout.ts';

@@ -14,14 +14,14 @@ import {
 } from '../../../model/trace-index/resources.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { BAR, boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
-import { placeAlongBox, placeInBox } from '../box-labels.ts';
+import { placeAlongBox, placeInBox } from '../placement/box-labels.ts';
 import {
   findLockRow,
   findVisibleIntervals,
   getLaneBoxes,
   intervalBox,
   type LaneBox,
-} from '../lane-boxes.ts';
+} from '../placement/lane-boxes.ts';
 import { formatValue, getFields } from '../../../model/text/format-data.ts';
 
 export interface LockMarks {

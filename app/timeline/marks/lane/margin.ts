@@ -14,8 +14,8 @@ import { getFigure } from '../../../model/figure/figure.ts';
 import type { RaceMargin } from '../../../model/figure/race-margin.ts';
 import type { Tone } from '../../../model/text/tone.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import { listCrossingPaths } from '../clear-spots.ts';
-import { measureLane } from '../lane-boxes.ts';
+import { listCrossingPaths } from '../placement/clear-spots.ts';
+import { measureLane } from '../placement/lane-boxes.ts';
 
 export interface MarginMark {
   readonly path: Polyline;

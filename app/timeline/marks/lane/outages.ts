@@ -1,7 +1,7 @@
 /** Outages. A crashed process has a red box on its lane, and a paused process a faded one. */
 import { fillBox, strokePath, drawLabel, type Brush } from '../../../model/canvas/brush.ts';
-import { placeAlongBox, placeInBox } from '../box-labels.ts';
-import { intervalBox } from '../lane-boxes.ts';
+import { placeAlongBox, placeInBox } from '../placement/box-labels.ts';
+import { intervalBox } from '../placement/lane-boxes.ts';
 import { eventsOfKind } from '../dots.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Outage } from '../../../model/trace-index/outages.ts';

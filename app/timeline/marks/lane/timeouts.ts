@@ -6,8 +6,8 @@ import type { Palette } from '../../../model/canvas/palette.ts';
 import { getFigure } from '../../../model/figure/figure.ts';
 import { getTimeouts } from '../../plot/timeouts.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import { isCrossed } from '../clear-spots.ts';
-import { measureLane } from '../lane-boxes.ts';
+import { isCrossed } from '../placement/clear-spots.ts';
+import { measureLane } from '../placement/lane-boxes.ts';
 import { placeNear } from '../protocol/annotation.ts';
 import { findFirst } from '../../../model/canvas/label-placer.ts';
 

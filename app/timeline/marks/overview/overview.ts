@@ -10,7 +10,7 @@ import { COLUMN_WIDTH, type TroubleMark } from '../../plot/footer.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
 import { barBox } from '../../plot/row-layout.ts';
 import { countOperations, divideView, findTroubles, toHeights } from '../../plot/profile.ts';
-import { getArrowLayout } from '../arrow-layout.ts';
+import { getArrowLayout } from '../placement/arrow-layout.ts';
 import { hasTooManyBars } from '../bars.ts';
 
 export interface OverviewMark {

@@ -11,7 +11,7 @@ import {
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Plot } from '../../plot/plot.ts';
 import type { Row } from '../../plot/row-layout.ts';
-import { getArrowLayout } from '../arrow-layout.ts';
+import { getArrowLayout } from '../placement/arrow-layout.ts';
 
 export interface Annotation {
   readonly kind: AnnotationKind;

@@ -3,7 +3,7 @@ import { between, boxAround, line, longestSegment } from '../../../model/canvas/
 import { findFirst } from '../../../model/canvas/label-placer.ts';
 import { findCrossing, getDrawings, type DrawnItem } from '../../../model/trace-index/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import { getArrowLayout, type ArrowMark } from '../arrow-layout.ts';
+import { getArrowLayout, type ArrowMark } from '../placement/arrow-layout.ts';
 import { placeNear, type Annotation, type AnnotationKind } from './annotation.ts';
 
 const MEMBER_SIZE = 12;

@@ -5,8 +5,8 @@ import { labelBox, LINE_HEIGHT, textWidth } from '../../../model/canvas/label-pl
 import { getDrawings, type DrawnItem } from '../../../model/trace-index/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
-import { listClearSpots } from '../clear-spots.ts';
-import { getLaneBoxes, measureLane } from '../lane-boxes.ts';
+import { listClearSpots } from '../placement/clear-spots.ts';
+import { getLaneBoxes, measureLane } from '../placement/lane-boxes.ts';
 import { clampX, getSpanSide, getStem, placeNear, type Annotation } from './annotation.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 

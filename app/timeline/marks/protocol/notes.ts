@@ -10,7 +10,7 @@ import { findFirst } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getDrawings } from '../../../model/trace-index/drawings.ts';
-import { isCrossed } from '../clear-spots.ts';
+import { isCrossed } from '../placement/clear-spots.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { eventsOfKind } from '../dots.ts';
 

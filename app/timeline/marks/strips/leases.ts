@@ -13,7 +13,7 @@ import type { Palette } from '../../../model/canvas/palette.ts';
 import { getLeases } from '../../../model/trace-index/logs/leases.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
-import { findVisibleIntervals } from '../lane-boxes.ts';
+import { findVisibleIntervals } from '../placement/lane-boxes.ts';
 import { findStripEvent, layOutStrip, paintStripLabels, type Strip } from './strip.ts';
 
 interface Leases {

@@ -4,8 +4,8 @@ import { contains, type Box, type Label, type Point } from '../../../model/canva
 import type { Palette } from '../../../model/canvas/palette.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { findFirst } from '../../../model/canvas/label-placer.ts';
-import { isCrossed, listClearSpots } from '../clear-spots.ts';
-import { intervalBox } from '../lane-boxes.ts';
+import { isCrossed, listClearSpots } from '../placement/clear-spots.ts';
+import { intervalBox } from '../placement/lane-boxes.ts';
 
 export interface Strip extends Box {
   readonly event: number;

@@ -39,11 +39,16 @@ import {
 import type { Drawing } from '../../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../../plot/legend-entry.ts';
 import type { Row } from '../../plot/row-layout.ts';
-import { getArrowLayout } from '../arrow-layout.ts';
+import { getArrowLayout } from '../placement/arrow-layout.ts';
 import { findFinalColumn } from './final-values.ts';
 import { addLaterValues } from './later-values.ts';
-import { findLeaderBehind, paintOnLeader, placeAlongBox, placeInBox } from '../box-labels.ts';
-import { getLaneBoxes, PADDING, type LaneBox } from '../lane-boxes.ts';
+import {
+  findLeaderBehind,
+  paintOnLeader,
+  placeAlongBox,
+  placeInBox,
+} from '../placement/box-labels.ts';
+import { getLaneBoxes, PADDING, type LaneBox } from '../placement/lane-boxes.ts';
 
 export interface StoredValueMark extends Box {
   readonly text: string;

@@ -1,7 +1,7 @@
 /** `Buffer`, as a subclass of this realm's `Uint8Array` that borrows the host's methods. */
-import { isFunction } from '../errors.ts';
-import { host } from '../host.ts';
-import { refuseMembers } from '../stubs.ts';
+import { isFunction } from '../core/errors.ts';
+import { host } from '../core/host.ts';
+import { refuseMembers } from '../core/stubs.ts';
 import { adopt, allocatePooled, Bytes, callHost, POOL_BYTES } from './values.ts';
 
 let created: BufferConstructor | undefined;

@@ -1,8 +1,8 @@
 /** `structuredClone`. The host's version would return objects of the host's realm. */
-import { refuse } from '../ending.ts';
-import { createMissingError, isObject } from '../errors.ts';
+import { refuse } from '../core/ending.ts';
+import { createMissingError, isObject } from '../core/errors.ts';
 import { DOMException } from '../events/dom-exception.ts';
-import { host } from '../host.ts';
+import { host } from '../core/host.ts';
 
 const ERROR_CLASSES = { EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError };
 const UNCLONEABLE = /^(?:Promise|Weak\w+|Symbol|\w*Generator|.*Iterator.*)$/;

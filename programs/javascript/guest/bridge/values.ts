@@ -3,11 +3,11 @@
  * results and errors in this realm. `instanceof` therefore works, and a program that changes a
  * built-in module affects neither the host nor a later run.
  */
-import { refuse } from '../ending.ts';
-import { isFunction, isObject, type Callback } from '../errors.ts';
+import { refuse } from '../core/ending.ts';
+import { isFunction, isObject, type Callback } from '../core/errors.ts';
 import { DOMException } from '../events/dom-exception.ts';
-import { host } from '../host.ts';
-import { defineLazily } from '../stubs.ts';
+import { host } from '../core/host.ts';
+import { defineLazily } from '../core/stubs.ts';
 
 /** The class behind `Buffer`, which `buffer.ts` completes. */
 export class Bytes extends Uint8Array {}

@@ -1,6 +1,6 @@
 /** `AbortController` and `AbortSignal`, whose timeouts are in virtual time. */
-import { checkRange, createError, createRangeError, createTypeError } from '../errors.ts';
-import { isFunction, isObject } from '../errors.ts';
+import { checkRange, createError, createRangeError, createTypeError } from '../core/errors.ts';
+import { isFunction, isObject } from '../core/errors.ts';
 import { setTimeout } from '../loop/timers.ts';
 import { DOMException } from './dom-exception.ts';
 import { Event, EventTarget } from './event-target.ts';

@@ -1,8 +1,8 @@
 /** `events.once` and `events.on`, which turn events into promises of this realm. */
-import { refuse } from '../ending.ts';
-import { checkOptions, createAbortError, createTypeError, isFunction } from '../errors.ts';
+import { refuse } from '../core/ending.ts';
+import { checkOptions, createAbortError, createTypeError, isFunction } from '../core/errors.ts';
 import { checkSignal, onAbort, type AbortSignal } from './abort.ts';
-import type { EventEmitter } from './emitter.ts';
+import type { EventEmitter } from '../core/emitter.ts';
 import { EventTarget } from './event-target.ts';
 
 type Source = EventEmitter | EventTarget;

@@ -1,6 +1,6 @@
 /** `DOMException`, the error of Node's web APIs. */
-import { isObject, toText } from '../errors.ts';
-import { host } from '../host.ts';
+import { isObject, toText } from '../core/errors.ts';
+import { host } from '../core/host.ts';
 
 /** The position of a name is its code. */
 const NAMES = `- IndexSize - HierarchyRequest WrongDocument InvalidCharacter - NoModificationAllowed

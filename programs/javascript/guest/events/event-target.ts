@@ -1,6 +1,12 @@
 /** `Event` and `EventTarget`. The host's versions would use the host's clock and ticks. */
-import { refuse } from '../ending.ts';
-import { createMissingError, createTypeError, isFunction, isObject, toText } from '../errors.ts';
+import { refuse } from '../core/ending.ts';
+import {
+  createMissingError,
+  createTypeError,
+  isFunction,
+  isObject,
+  toText,
+} from '../core/errors.ts';
 import { clock } from '../loop/clock.ts';
 import { nextTick } from '../loop/tasks.ts';
 

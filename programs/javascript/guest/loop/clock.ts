@@ -2,7 +2,7 @@
  * The clocks of a process, in microseconds. Each read takes a microsecond, so that a busy wait ends
  * and two reads differ. The process can therefore be ahead of the simulator.
  */
-import { host } from '../host.ts';
+import { host } from '../core/host.ts';
 
 /** `hrtime` counts from the machine's boot, and is never zero. */
 const BOOT_MICROS = 1_000_000_000;

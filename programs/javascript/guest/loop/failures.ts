@@ -1,8 +1,8 @@
 /** Uncaught exceptions, unhandled rejections and exits, with the events of `process` for each. */
-import { end, hasEnded, stop } from '../ending.ts';
-import { createError, isObject } from '../errors.ts';
-import { host } from '../host.ts';
-import { EventEmitter } from '../events/emitter.ts';
+import { end, hasEnded, stop } from '../core/ending.ts';
+import { createError, isObject } from '../core/errors.ts';
+import { host } from '../core/host.ts';
+import { EventEmitter } from '../core/emitter.ts';
 
 /** The object that `modules/process.ts` completes. */
 export const processEvents: EventEmitter & { exitCode?: unknown } = new EventEmitter();

@@ -2,9 +2,9 @@
  * `setImmediate` in virtual time. A short chain of immediates runs within its step. A longer chain
  * may be polling for a message, so each further round takes time.
  */
-import { checkFunction, type Callback } from '../errors.ts';
-import { host } from '../host.ts';
-import { DISPOSE } from '../symbols.ts';
+import { checkFunction, type Callback } from '../core/errors.ts';
+import { host } from '../core/host.ts';
+import { DISPOSE } from '../core/symbols.ts';
 import { clock } from './clock.ts';
 import { run, runUntilIdle } from './tasks.ts';
 import { fireDueTimers } from './timers.ts';

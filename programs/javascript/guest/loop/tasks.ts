@@ -3,9 +3,9 @@
  * then unhandled rejections, until nothing is left.
  */
 import type { AsyncContext } from '../../boundary.ts';
-import { end, hasEnded } from '../ending.ts';
-import { checkFunction, type Callback } from '../errors.ts';
-import { host } from '../host.ts';
+import { end, hasEnded } from '../core/ending.ts';
+import { checkFunction, type Callback } from '../core/errors.ts';
+import { host } from '../core/host.ts';
 import { reportException, reportRejection } from './failures.ts';
 
 export interface Task {

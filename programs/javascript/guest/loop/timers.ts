@@ -3,9 +3,9 @@
  * them, and because they decide what `JSON.stringify` and `structuredClone` do with it.
  */
 import { Heap } from '../../../../sim-core/base/heap.ts';
-import { checkFunction, type Callback } from '../errors.ts';
-import { host } from '../host.ts';
-import { DISPOSE } from '../symbols.ts';
+import { checkFunction, type Callback } from '../core/errors.ts';
+import { host } from '../core/host.ts';
+import { DISPOSE } from '../core/symbols.ts';
 import { clock } from './clock.ts';
 import { run, runUntilIdle } from './tasks.ts';
 

@@ -1,8 +1,8 @@
 /** `node:assert`. The host makes all comparisons. */
 import { adopt, AssertionError } from '../bridge/values.ts';
-import { createError, createTypeError, isFunction } from '../errors.ts';
-import { host } from '../host.ts';
-import { addStubs } from '../stubs.ts';
+import { createError, createTypeError, isFunction } from '../core/errors.ts';
+import { host } from '../core/host.ts';
+import { addStubs } from '../core/stubs.ts';
 
 const HOST_ASSERTIONS = `equal notEqual strictEqual notStrictEqual deepEqual notDeepEqual match
   deepStrictEqual notDeepStrictEqual partialDeepStrictEqual doesNotMatch throws doesNotThrow

@@ -1,8 +1,14 @@
 /** `AsyncLocalStorage` and `AsyncResource`, on the promise tracker's context. */
 import type { AsyncContext } from '../../boundary.ts';
-import { checkFunction, checkOptions, createTypeError, toText, type Callback } from '../errors.ts';
-import { host } from '../host.ts';
-import { addStubs, refuseMembers } from '../stubs.ts';
+import {
+  checkFunction,
+  checkOptions,
+  createTypeError,
+  toText,
+  type Callback,
+} from '../core/errors.ts';
+import { host } from '../core/host.ts';
+import { addStubs, refuseMembers } from '../core/stubs.ts';
 
 const { promises } = host;
 

@@ -1,11 +1,11 @@
 /** `console` and `new Console`. */
 import type { InspectOptions } from 'node:util';
 import { callHost } from '../bridge/values.ts';
-import { createError, isFunction, toText } from '../errors.ts';
-import { host } from '../host.ts';
+import { createError, isFunction, toText } from '../core/errors.ts';
+import { host } from '../core/host.ts';
 import { readUptimeMillis } from '../loop/clock.ts';
 import { stderr, stdout } from '../streams/standard.ts';
-import { refuseMembers } from '../stubs.ts';
+import { refuseMembers } from '../core/stubs.ts';
 
 interface Sink {
   write(text: string): unknown;

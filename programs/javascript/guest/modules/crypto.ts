@@ -1,13 +1,13 @@
 /** `node:crypto` and the global `crypto`: seeded random numbers, and the host's hashes. */
 import { getBuffer } from '../bridge/buffer.ts';
 import { adoptMembers, callHost } from '../bridge/values.ts';
-import { checkFunction, checkRange, createError, createRangeError } from '../errors.ts';
-import { createTypeError, isFunction } from '../errors.ts';
+import { checkFunction, checkRange, createError, createRangeError } from '../core/errors.ts';
+import { createTypeError, isFunction } from '../core/errors.ts';
 import { DOMException } from '../events/dom-exception.ts';
-import { host } from '../host.ts';
+import { host } from '../core/host.ts';
 import { setImmediate } from '../loop/immediates.ts';
-import { drawWord, random } from '../random.ts';
-import { addStubs, inheritRefusals, inheritStubs, refuseMembers } from '../stubs.ts';
+import { drawWord, random } from '../core/random.ts';
+import { addStubs, inheritRefusals, inheritStubs, refuseMembers } from '../core/stubs.ts';
 
 type Bytes = ArrayBufferView | ArrayBuffer;
 

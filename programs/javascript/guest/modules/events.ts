@@ -1,5 +1,5 @@
 /** `node:events`, assembled from `../events/`. */
-import { checkBoolean, checkFunction, checkRange, createTypeError } from '../errors.ts';
+import { checkBoolean, checkFunction, checkRange, createTypeError } from '../core/errors.ts';
 import { checkSignal, onAbort, type AbortSignal } from '../events/abort.ts';
 import { on, once } from '../events/awaited-events.ts';
 import {
@@ -8,12 +8,12 @@ import {
   EventEmitter,
   initEmitter,
   REJECTION_HANDLER,
-} from '../events/emitter.ts';
+} from '../core/emitter.ts';
 import { EventTarget, REGISTRATIONS } from '../events/event-target.ts';
-import { host } from '../host.ts';
+import { host } from '../core/host.ts';
 import { queueMicrotask } from '../loop/tasks.ts';
-import { addStubs } from '../stubs.ts';
-import { DISPOSE } from '../symbols.ts';
+import { addStubs } from '../core/stubs.ts';
+import { DISPOSE } from '../core/symbols.ts';
 
 /** The limits of event targets, which cause no warning. */
 const limits = new WeakMap<EventTarget, number>();

@@ -5,16 +5,16 @@
  */
 import { getBuffer } from '../bridge/buffer.ts';
 import { adopt } from '../bridge/values.ts';
-import { refuse } from '../ending.ts';
-import { checkFunction, createError, isFunction, isObject, type Callback } from '../errors.ts';
-import { EventEmitter } from '../events/emitter.ts';
-import { host } from '../host.ts';
+import { refuse } from '../core/ending.ts';
+import { checkFunction, createError, isFunction, isObject, type Callback } from '../core/errors.ts';
+import { EventEmitter } from '../core/emitter.ts';
+import { host } from '../core/host.ts';
 import { clock } from '../loop/clock.ts';
 import { setImmediate } from '../loop/immediates.ts';
 import { loadStreams } from '../streams/library.ts';
 import { stdin, writeChunk } from '../streams/standard.ts';
-import { addStubs, defineLazily, refuseMembers } from '../stubs.ts';
-import { ASYNC_DISPOSE, PROMISIFIED } from '../symbols.ts';
+import { addStubs, defineLazily, refuseMembers } from '../core/stubs.ts';
+import { ASYNC_DISPOSE, PROMISIFIED } from '../core/symbols.ts';
 
 const LOG_DESCRIPTOR = 17;
 const STANDARD_INPUT = /^(?:0|\/dev\/stdin|\/dev\/fd\/0|\/proc\/self\/fd\/0)$/;

@@ -1,10 +1,10 @@
 /** The modules that describe a machine: `node:os`, `node:path` and `node:url`. */
 import { structuredClone } from '../bridge/clone.ts';
 import { adopt, adoptMembers, callHost } from '../bridge/values.ts';
-import { isObject } from '../errors.ts';
-import { host } from '../host.ts';
+import { isObject } from '../core/errors.ts';
+import { host } from '../core/host.ts';
 import { readMicrosSinceBoot } from '../loop/clock.ts';
-import { addStubs, defineLazily } from '../stubs.ts';
+import { addStubs, defineLazily } from '../core/stubs.ts';
 
 const PATH_MEMBERS = `basename delimiter dirname extname format isAbsolute join normalize parse sep
   toNamespacedPath`;

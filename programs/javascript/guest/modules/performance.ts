@@ -1,10 +1,10 @@
 /** `performance`, on the virtual clock. */
 import { structuredClone } from '../bridge/clone.ts';
-import { checkNumber, createError, createMissingError, isObject, toText } from '../errors.ts';
+import { checkNumber, createError, createMissingError, isObject, toText } from '../core/errors.ts';
 import { DOMException } from '../events/dom-exception.ts';
 import { EventTarget } from '../events/event-target.ts';
 import { clock, readUptimeMillis } from '../loop/clock.ts';
-import { refuseMembers } from '../stubs.ts';
+import { refuseMembers } from '../core/stubs.ts';
 
 type Mark = string | number | undefined;
 

@@ -1,15 +1,21 @@
 /** `process`. It describes the same machine and the same version of Node everywhere. */
 import { allowCloning } from '../bridge/clone.ts';
-import { refuse, stop } from '../ending.ts';
-import { checkNumber, createRangeError, createTypeError, isObject, toText } from '../errors.ts';
-import { host } from '../host.ts';
+import { refuse, stop } from '../core/ending.ts';
+import {
+  checkNumber,
+  createRangeError,
+  createTypeError,
+  isObject,
+  toText,
+} from '../core/errors.ts';
+import { host } from '../core/host.ts';
 import { readMicrosSinceBoot, readUptimeMillis } from '../loop/clock.ts';
 import { exit, processEvents } from '../loop/failures.ts';
 import { setImmediate } from '../loop/immediates.ts';
 import { nextTick } from '../loop/tasks.ts';
-import { drawWord } from '../random.ts';
+import { drawWord } from '../core/random.ts';
 import { stderr, stdin, stdout } from '../streams/standard.ts';
-import { defineLazily, inheritRefusals, inheritStubs } from '../stubs.ts';
+import { defineLazily, inheritRefusals, inheritStubs } from '../core/stubs.ts';
 
 const NODE_PATH = '/usr/bin/node';
 const VERSION = '20.19.0';

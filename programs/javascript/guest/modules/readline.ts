@@ -1,17 +1,17 @@
 /** `node:readline` and `node:readline/promises`, for an input that is not a terminal. */
 import type { Readable, Writable } from 'node:stream';
 import { createDecoder, type Decoder } from '../bridge/buffer.ts';
-import { refuse } from '../ending.ts';
-import { createAbortError, createError, isFunction, type Callback } from '../errors.ts';
+import { refuse } from '../core/ending.ts';
+import { createAbortError, createError, isFunction, type Callback } from '../core/errors.ts';
 import { checkSignal, onAbort, type AbortSignal } from '../events/abort.ts';
 import { iterateEvents } from '../events/awaited-events.ts';
-import { EventEmitter } from '../events/emitter.ts';
-import { host } from '../host.ts';
+import { EventEmitter } from '../core/emitter.ts';
+import { host } from '../core/host.ts';
 import { clock } from '../loop/clock.ts';
 import { nextTick } from '../loop/tasks.ts';
 import { lineReceivers, stdin } from '../streams/standard.ts';
-import { addStubs, createStub, defineLazily, refuseMembers } from '../stubs.ts';
-import { DISPOSE, PROMISIFIED } from '../symbols.ts';
+import { addStubs, createStub, defineLazily, refuseMembers } from '../core/stubs.ts';
+import { DISPOSE, PROMISIFIED } from '../core/symbols.ts';
 
 const MIN_CRLF_MILLIS = 100;
 const TERMINAL_MEMBERS = `clearLine() getCursorPos() setupHistoryManager() escapeCodeTimeout history

@@ -1,11 +1,11 @@
 /** `require` at run time. It creates each built-in module on first use. */
 import { getBuffer } from '../bridge/buffer.ts';
 import { adoptMembers } from '../bridge/values.ts';
-import { refuse } from '../ending.ts';
-import { createError, type Callback } from '../errors.ts';
-import { host } from '../host.ts';
+import { refuse } from '../core/ending.ts';
+import { createError, type Callback } from '../core/errors.ts';
+import { host } from '../core/host.ts';
 import { loadStreams } from '../streams/library.ts';
-import { addStubs, createStub, defineLazily, inheritStubs } from '../stubs.ts';
+import { addStubs, createStub, defineLazily, inheritStubs } from '../core/stubs.ts';
 import { createAssert } from './assert.ts';
 import { createAsyncHooks } from './async-context.ts';
 import { createGlobalConsole } from './console.ts';

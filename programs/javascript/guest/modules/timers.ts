@@ -1,9 +1,9 @@
 /** `node:timers` and `node:timers/promises`. */
-import { checkBoolean, checkNumber, checkOptions, createAbortError } from '../errors.ts';
+import { checkBoolean, checkNumber, checkOptions, createAbortError } from '../core/errors.ts';
 import { checkSignal, onAbort, type AbortSignal } from '../events/abort.ts';
 import { clearImmediate, setImmediate, type Immediate } from '../loop/immediates.ts';
 import { clearTimeout, setInterval, setTimeout, type Timeout } from '../loop/timers.ts';
-import { PROMISIFIED } from '../symbols.ts';
+import { PROMISIFIED } from '../core/symbols.ts';
 
 interface Options {
   readonly signal?: AbortSignal;

@@ -1,11 +1,11 @@
 /** `node:util`. The host does all that needs no promise and no tick. */
 import { adoptMembers, callHost } from '../bridge/values.ts';
-import { checkFunction, checkOptions, createError, createTypeError } from '../errors.ts';
-import type { Callback } from '../errors.ts';
-import { host } from '../host.ts';
+import { checkFunction, checkOptions, createError, createTypeError } from '../core/errors.ts';
+import type { Callback } from '../core/errors.ts';
+import { host } from '../core/host.ts';
 import { nextTick } from '../loop/tasks.ts';
-import { addStubs, defineLazily } from '../stubs.ts';
-import { PROMISIFIED } from '../symbols.ts';
+import { addStubs, defineLazily } from '../core/stubs.ts';
+import { PROMISIFIED } from '../core/symbols.ts';
 import { format, inspectDefaults } from './console.ts';
 
 const HOST_UTILITIES = `formatWithOptions isDeepStrictEqual types TextEncoder TextDecoder isArray

@@ -2,10 +2,10 @@
  * `node:stream`. It is Node's own code, from the package `readable-stream`, so it is the same on
  * every host. It loads on first use, because most programs need only `standard.ts`.
  */
-import { refuse } from '../ending.ts';
-import { host } from '../host.ts';
-import { addStubs, refuseMembers } from '../stubs.ts';
-import { ASYNC_DISPOSE } from '../symbols.ts';
+import { refuse } from '../core/ending.ts';
+import { host } from '../core/host.ts';
+import { addStubs, refuseMembers } from '../core/stubs.ts';
+import { ASYNC_DISPOSE } from '../core/symbols.ts';
 
 type Library = typeof import('node:stream');
 

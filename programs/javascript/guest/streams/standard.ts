@@ -5,10 +5,10 @@
  */
 import type { DuplexOptions, Readable, Writable } from 'node:stream';
 import { createDecoder, encodeText, type Decoder } from '../bridge/buffer.ts';
-import { write } from '../ending.ts';
-import { createTypeError, isFunction, type Callback } from '../errors.ts';
+import { write } from '../core/ending.ts';
+import { createTypeError, isFunction, type Callback } from '../core/errors.ts';
 import { nextTick } from '../loop/tasks.ts';
-import { refuseMembers } from '../stubs.ts';
+import { refuseMembers } from '../core/stubs.ts';
 import { loadStreams } from './library.ts';
 
 /** For a listener of `data` that only splits lines, the function that takes a whole line. */
