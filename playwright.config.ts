@@ -41,7 +41,7 @@ export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
   // Reference screenshots have no platform suffix. They show the diagram's marks
-  // (`e2e/marks.test.ts`) and match on all platforms, within a tolerance.
+  // (`e2e/diagram/marks.test.ts`) and match on all platforms, within a tolerance.
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   // Parallel test processes. `npm test` assumes two cores, and the third process uses the time that
   // a page spends waiting for its simulation (a Web Worker).

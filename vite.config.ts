@@ -49,7 +49,7 @@ export default defineConfig({
     reportCompressedSize: false,
     // The content security policy forbids data URLs.
     assetsInlineLimit: 0,
-    // `e2e/bundle-size.test.ts` limits the size of the first load.
+    // `e2e/site/bundle-size.test.ts` limits the size of the first load.
     chunkSizeWarningLimit: Infinity,
     rolldownOptions: {
       // Plugin timings are not a useful warning for someone who only starts the app.

@@ -61,7 +61,7 @@ function show(): void {
   const element = document.getElementById('root');
   if (!element) return;
   const root = createRoot(element);
-  // For `e2e/shared-page.ts`. This is not part of the automation API.
+  // For `e2e/support/shared-page.ts`. This is not part of the automation API.
   Reflect.set(window, Symbol.for('lightcone.restart'), {
     unmount: () => root.unmount(),
     resetState,

@@ -17,7 +17,7 @@ import { listCodeBlocks, parseMarkdown } from '../scripts/manual/markdown.ts';
 
 /** Commands that this test skips, and why. */
 const SKIPPED: Readonly<Record<string, string>> = {
-  'npm ci && npm start': 'e2e/hosting.test.ts runs it',
+  'npm ci && npm start': 'e2e/site/hosting.test.ts runs it',
   'npm ci && npm test': 'it runs the test suite itself',
 };
 

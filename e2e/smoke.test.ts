@@ -1,7 +1,7 @@
 /** Smoke tests: one cheap test of each main use. `npm test` runs no other browser tests. */
 import { expect, type Page } from '@playwright/test';
-import { test } from './fixtures.ts';
-import { chooseVariant } from './header-actions.ts';
+import { test } from './support/fixtures.ts';
+import { chooseVariant } from './support/header-actions.ts';
 import {
   currentRow,
   getFingerprint,
@@ -12,7 +12,7 @@ import {
   waitForIdle,
   openAsNewUser,
   expectFingerprint,
-} from './page-actions.ts';
+} from './support/page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
 

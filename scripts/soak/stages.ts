@@ -51,7 +51,7 @@ export function drawingStage(lessons: readonly Scenario[]): Stage {
     process.stderr.write(`${sentence}\n`);
     const ids = lessons.map(({ lesson }) => lesson.id).join();
     const env = { ...process.env, LIGHTCONE_BROWSER: path, LIGHTCONE_CHARTS: ids };
-    const sweep = 'e2e/every-statechart.test.ts';
+    const sweep = 'e2e/panels/every-statechart.test.ts';
     const { program, args } = tool('playwright', 'test', sweep, '--timeout=0');
     // Playwright's output contains timings, so it is not part of the result.
     const { status } = spawnSync(program, args, { cwd: ROOT, env, stdio: ['ignore', 2, 2] });

@@ -35,9 +35,9 @@ it('runs a family’s sweep and the loops over all lessons in full', () => {
   const { tiers, ...rest } = select('deep raft --shard 1/2').value;
   const files = tiers[0].stages.flatMap((stage) => stage.files ?? []);
   expect(rest).toMatchObject({ depth: 'raft', shard: '1/2' });
-  expect(files).toContain('e2e/questions.test.ts');
+  expect(files).toContain('e2e/lessons/questions.test.ts');
   expect(files).toContain('scenarios/models/wide/wide.slow.test.ts');
-  expect(files).not.toContain('e2e/classics.test.ts');
+  expect(files).not.toContain('e2e/lessons/classics.test.ts');
   expect(files.filter((file) => file.includes('/sweep.'))).toEqual([
     'scenarios/raft/sweep.slow.test.ts',
   ]);

@@ -1,6 +1,6 @@
 /**
  * State that outlives components. All of it is registered here, so that a browser test can return
- * the page to its initial state without loading it again (`e2e/shared-page.ts`).
+ * the page to its initial state without loading it again (`e2e/support/shared-page.ts`).
  */
 import { createStore as createPlainStore, type StoreApi } from 'zustand/vanilla';
 
