@@ -20,7 +20,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'scripts/build/*.ts!',
     'scripts/manual/plugin.ts!',
     // Scripts refer to these files by path, to bundle them or open them in a browser.
-    'scripts/*/{page,*program}.{ts,css}!',
+    'scripts/**/{page,*program}.{ts,css}!',
     'scripts/engines/page/probe.ts!',
     'scripts/test/cpu-reporter.ts',
     'scripts/update/search-worker.ts!',

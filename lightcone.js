@@ -78,7 +78,7 @@ async function needsSources() {
   if (args.some((arg) => arg.startsWith('--family'))) return true;
   const { isFresh, LIBRARY } = await import('./cli/build-stamp.js');
   // Lessons and protocols are half of the inputs, and `judge` runs none of them.
-  const lessons = args[0] === 'judge' ? ['scenarios', 'sim-core/protocols'] : [];
+  const lessons = args[0] === 'judge' ? ['scenarios'] : [];
   const folders = args[0] === 'test' || args[0] === 'merge' ? [] : ['programs', ...lessons];
   const unused = folders.length > 0 ? new RegExp(`^(?:${folders.join('|')})/`) : undefined;
   return !isFresh(fileURLToPath(new URL('.', import.meta.url)), LIBRARY, unused);

@@ -59,7 +59,7 @@ export default defineConfig({
   timeout: 15 * MINUTE,
   expect: { timeout: MINUTE / 2 },
   reporter: [['list']],
-  globalSetup: './e2e/global-setup.ts',
+  globalSetup: './e2e/support/global-setup.ts',
   use: {
     actionTimeout: MINUTE / 2,
     baseURL: ADDRESS,

@@ -31,7 +31,7 @@ describe('this repository', () => {
     expect(checkPageImports(files).map(formatFinding)).toEqual([]);
   });
 
-  it('has layered page folders, with no cycles and not too many files', () => {
+  it('has layered folders, with no cycles and not too many files', () => {
     const findings = [
       checkFolderSizes(files),
       checkCycles(files),
@@ -55,11 +55,14 @@ describe('the import table', () => {
     ['sim-core/base/a.ts', '../kernel/world.ts'],
     ['sim-core/kernel/a.ts', '../../app/main.tsx'],
     ['sim-core/trace/a.ts', 'xstate'],
-    ['sim-core/protocols/raft/a.ts', '../store/rules.ts'],
-    ['sim-core/run/a.ts', '../protocols/store/index.ts'],
+    ['scenarios/raft/protocol/a.ts', '../../store/protocol/rules.ts'],
+    ['sim-core/run/a.ts', '../../scenarios/store/protocol/index.ts'],
+    ['sim-core/lesson/a.ts', '../../scenarios/raft/corrections.ts'],
+    ['scenarios/raft/protocol/a.ts', '../lessons/cluster.ts'],
+    ['scenarios/raft/protocol/shown-data.ts', './nodes/server.ts'],
     ['scenarios/a.ts', '../app/worker/messages.ts'],
     ['app/routes/gallery/a.ts', '../../../scenarios/all.ts'],
-    ['app/routes/gallery/a.ts', '../../../sim-core/protocols/store/index.ts'],
+    ['app/routes/gallery/a.ts', '../../../scenarios/store/protocol/index.ts'],
     ['app/routes/gallery/a.ts', '../../../sim-core/kernel/world.ts'],
     ['app/routes/gallery/a.ts', '../../worker/worker.ts'],
     ['app/timeline/a.ts', '../session/current.ts'],
@@ -82,7 +85,7 @@ describe('the import table', () => {
 
   it.each([
     ['sim-core/kernel/a.ts', '../base/time.ts'],
-    ['sim-core/protocols/raft/a.ts', '../store/index.ts'],
+    ['scenarios/raft/protocol/a.ts', '../../store/protocol/index.ts'],
     ['app/routes/gallery/a.ts', '../../../scenarios/cards.ts'],
     ['app/worker/worker.ts', '../../scenarios/all.ts'],
     ['app/worker/worker.ts', './messages.ts'],
@@ -117,6 +120,13 @@ describe('the import table', () => {
     expect(checkImports('sim-core/base/a.ts', source)).toEqual([]);
   });
 
+  it('lets no part of the engine import a system', () => {
+    const rows = Object.entries(IMPORT_TABLE).filter(([row]) => row.startsWith('sim-core'));
+    const entries = rows.flatMap(([, allowed]) => allowed);
+    expect(entries).toContain('sim-core/kernel');
+    expect(entries.filter((entry) => entry.startsWith('scenarios'))).toEqual([]);
+  });
+
   it('applies to type imports too', () => {
     const rows = '../../sim-core/explore/check.ts';
     expect(
@@ -128,7 +138,7 @@ describe('the import table', () => {
   });
 });
 
-describe('a page folder is reported', () => {
+describe('a folder is reported', () => {
   it('when it has too many files', () => {
     const many = Array.from({ length: 41 }, (_, n) => ({ path: `app/a/${n}.ts`, source: '' }));
     expect(checkFolderSizes(many).map(formatFinding)).toEqual(['app/a: 41 files; the limit is 40']);
@@ -145,6 +155,23 @@ describe('a page folder is reported', () => {
       'app/a: import cycle: app/a -> app/b -> app/c -> app/a',
     ]);
     expect(checkCycles(files.slice(1))).toEqual([]);
+  });
+
+  it.each([
+    ['its own subfolder', 'cli/a/a.ts', './b/b.ts', 'cli/a/b/b.ts', '../c.ts'],
+    [
+      'a folder beside it, by subfolders',
+      'cli/a/x/a.ts',
+      '../../b/b.ts',
+      'cli/b/y/b.ts',
+      '../../a/a.ts',
+    ],
+  ])('when it is in a cycle with %s', (_, path, imported, otherPath, importedBack) => {
+    const files = [
+      { path, source: `import '${imported}';` },
+      { path: otherPath, source: `import '${importedBack}';` },
+    ];
+    expect(checkCycles(files)).toHaveLength(1);
   });
 
   it('when its row allows an import from a higher layer', () => {
@@ -170,7 +197,7 @@ describe('the page import check', () => {
   });
 
   it('ignores type imports', () => {
-    const types = `import type { b } from '../sim-core/protocols/store/index.ts';`;
+    const types = `import type { b } from '../scenarios/store/protocol/index.ts';`;
     expect(checkPageImports([main, { path: 'app/a.ts', source: types }])).toEqual([]);
   });
 });
@@ -272,9 +299,9 @@ describe('the name and line length rules', () => {
     const paragraph = `  text: ['${'word '.repeat(40)}'],`;
     const code = `  text: [${'word, '.repeat(40)}],`;
     const source = `const lesson = {\n${paragraph}\n${code}\n};`;
-    expect(checkLineLengths('scenarios/store/a/lesson.ts', source).map(({ line }) => line)).toEqual(
-      [3],
-    );
+    expect(
+      checkLineLengths('scenarios/store/lessons/a/lesson.ts', source).map(({ line }) => line),
+    ).toEqual([3]);
   });
 });
 

@@ -8,19 +8,19 @@ import { SCENARIOS } from '../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../scenarios/live-scenarios.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { formatSource } from '../scripts/update/files.ts';
-import { CORRECTIONS } from '../sim-core/lesson/corrections.ts';
-import { RELEASES } from '../sim-core/lesson/corrections/releases.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { readRunFile, writeRunFile } from '../sim-core/spec/run-file.ts';
 import { parseLink } from '../sim-core/spec/schema.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
 import { CURRENT_STAMP } from '../sim-core/spec/stamp.ts';
 import { writeStepLink } from '../sim-core/teaching/pack.ts';
+import { RELEASES } from '../sim-core/lesson/releases.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 1000, progress: () => undefined };
 
 const ALL = [...SCENARIOS, ...MODELS, ...LIVE];
+const CORRECTIONS = [...new Set(ALL.flatMap(({ family }) => family.corrections))];
 const OLD = 'fp=0123456789abcdef&v=2';
 const corrected = [...new Set(CORRECTIONS.flatMap(({ lessons }) => lessons))].sort();
 
@@ -41,6 +41,13 @@ describe('the list of corrections', () => {
     }
   });
 
+  test('gives each lesson the corrections that name it', () => {
+    for (const correction of CORRECTIONS) {
+      const named = ALL.filter(({ lesson }) => correction.lessons.includes(lesson.id));
+      for (const { family } of named) expect(family.corrections).toContain(correction);
+    }
+  });
+
   test('has only releases that are older than a new link', () => {
     for (const { after } of CORRECTIONS)
       expect(RELEASES[after].revision, after).toBeLessThan(CURRENT_STAMP.revision);
@@ -57,8 +64,8 @@ describe('the list of corrections', () => {
   test('is indexed in the documentation, by release and family', async () => {
     const path = 'docs/reference/corrections.md';
     const [lead] = read(`../${path}`).split(/^## /m);
-    const releases = new Set(CORRECTIONS.map(({ after }) => after).toReversed());
-    const page = await formatSource(path, lead + [...releases].map(formatIndex).join('\n'));
+    const releases = Object.keys(RELEASES);
+    const page = await formatSource(path, lead + releases.map(formatIndex).join('\n'));
     await expect(page).toMatchFileSnapshot(`../${path}`);
   });
 });

@@ -3,7 +3,7 @@ import type { Lesson } from '../sim-core/lesson/lesson.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 
 export async function loadLessons(): Promise<readonly Lesson[]> {
-  return (await import('../scenarios/catalogue.ts')).CATALOGUE;
+  return (await import('../scenarios/load.ts')).loadLessons();
 }
 
 /** Loads the scenarios of this id's family, or all scenarios if there is no such family. */

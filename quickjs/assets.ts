@@ -5,7 +5,7 @@
 import type { QuickJSAssets } from './load.ts';
 
 /** The path is a variable, so that the page's types do not include Node's. */
-const BUILDER = '../scripts/quickjs-assets.ts';
+const BUILDER = '../scripts/build/quickjs-assets.ts';
 
 export async function loadAssets(): Promise<QuickJSAssets> {
   const { buildAssets } = await import(/* @vite-ignore */ new URL(BUILDER, import.meta.url).href);

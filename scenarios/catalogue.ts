@@ -1,4 +1,4 @@
-/** Lesson catalogue, without state machines. This is all that the page needs before a run. */
+/** Every lesson without its state machines, loaded at once, for tests and the build. */
 import type { Lesson } from '../sim-core/lesson/lesson.ts';
 import { FAMILIES } from './families.ts';
 

@@ -3,13 +3,14 @@ import { expect, it } from 'vitest';
 import { ms } from '../sim-core/base/time.ts';
 import { when } from '../sim-core/kernel/schedule/script.ts';
 import { crashAfter } from '../sim-core/testing/crash-after.ts';
-import { findCorrections } from '../sim-core/lesson/corrections.ts';
+import { findCorrections } from '../sim-core/lesson/releases.ts';
 import { restart } from '../sim-core/network/faults.ts';
 import { run } from '../sim-core/run/run.ts';
 import { SCENARIOS as LIVE } from './live-scenarios.ts';
 import { scenario } from './rpc/lessons/executed-twice/scenario.ts';
 import { explainEdits, runDiagnosed, runEdits } from './testing/diagnosed-run.ts';
 import { faultAt, reboot } from './testing/run-edited.ts';
+import { SCENARIOS } from './all.ts';
 
 function rebootAfter(node, part, effect, n) {
   return [
@@ -48,7 +49,9 @@ it('keeps the released fingerprint, although the lesson has a trigger on that wo
 });
 
 it('reports the correction only for a crash in mid-step', () => {
-  const isCorrected = (spec) => findCorrections(spec).some(({ after }) => after === '0.3.0');
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === SPEC.scenario);
+  const isCorrected = (spec) =>
+    findCorrections(scenario, spec).some(({ after }) => after === '0.3.0');
   expect(isCorrected(SPEC)).toBe(true);
   expect(isCorrected({ ...SPEC, interventions: reboot('S', 100) })).toBe(false);
 });

@@ -2,7 +2,7 @@
  * Question report. `npm run questions -- store/counter` prints a lesson's setting and question for
  * each variant, and how often each choice is a run's outcome over 200 seeds.
  */
-import { LOADERS } from '../scenarios/loaders.ts';
+import { SYSTEMS } from '../scenarios/systems.ts';
 import { findQuestion } from '../sim-core/explore/seeds/outcome-rates.ts';
 import { describeSetting } from '../sim-core/lesson/lesson.ts';
 import { listCorrectChoices, type PosedQuestion } from '../sim-core/lesson/question.ts';
@@ -12,10 +12,10 @@ import { listAskedSpecs, sampleQuestion } from '../scenarios/testing/stored/outc
 const SEEDS = 200;
 
 const wanted = process.argv.slice(2);
-const families = Object.entries(LOADERS).filter(([family]) => {
+const families = Object.entries(SYSTEMS).filter(([family]) => {
   return wanted.some((name) => name.split('/')[0] === family);
 });
-const scenarios = (await Promise.all(families.map(([, load]) => load()))).flatMap(
+const scenarios = (await Promise.all(families.map(([, system]) => system.scenarios()))).flatMap(
   ({ SCENARIOS }) => SCENARIOS,
 );
 const lines = scenarios

@@ -4,7 +4,7 @@
  * be a lesson.
  */
 import { loadScenariosFor } from '../../scenarios/load.ts';
-import { LOADERS } from '../../scenarios/loaders.ts';
+import { SYSTEMS } from '../../scenarios/systems.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunPayload } from '../../sim-core/run/display/display-run.ts';
@@ -41,6 +41,6 @@ export async function loadScenarios(
 
 function showFailingRun({ scenario, spec }: FailingRun): Result<RunPayload> {
   const [family = ''] = scenario.lesson.id.split('/');
-  gradedScenario = Object.hasOwn(LOADERS, family) ? null : scenario;
+  gradedScenario = Object.hasOwn(SYSTEMS, family) ? null : scenario;
   return buildRunPayload([scenario], spec);
 }

@@ -11,11 +11,12 @@ import { isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { getFamilyFolder } from './library.ts';
 import { interceptNondeterminism, type NondeterministicCall } from './nondeterminism.ts';
+import { PACKAGE_ROOT } from './package-root.ts';
 
 /** The `name` of the error, whose message is for the family's author. */
 export const NONDETERMINISM = 'NondeterminismError';
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const ROOT = fileURLToPath(PACKAGE_ROOT);
 
 /** The TypeScript loader reads the clock for its cache, also while a family imports a file. */
 const LOADER = /[\\/]node_modules[\\/](?:tsx|esbuild)[\\/]/;

@@ -5,9 +5,10 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { FAMILIES } from '../../scenarios/families.ts';
 import {
   loadAllScenarios,
+  loadFamilies,
+  loadLessons,
   loadLiveScenarios,
   loadModelScenarios,
   loadScenariosFor,
@@ -22,6 +23,7 @@ import { isLiveId, LIVE_ID } from '../../sim-core/lesson/live.ts';
 import { MODELS_ID } from '../../sim-core/spec/model-id.ts';
 import { isNamed } from '../../sim-core/lesson/select-lessons.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { SYSTEMS } from '../../scenarios/systems.ts';
 
 const FOLDER = 'LIGHTCONE_FAMILY';
 
@@ -48,12 +50,13 @@ export async function extractFamily(args: readonly string[]): Promise<Result<rea
 
 export async function loadKnownFamilies(): Promise<readonly Family[]> {
   const [outside] = await loadOutsideScenarios();
-  return outside?.family ? [...FAMILIES, outside.family] : FAMILIES;
+  const families = await loadFamilies();
+  return outside?.family ? [...families, outside.family] : families;
 }
 
 export async function loadKnownLessons(): Promise<readonly Lesson[]> {
   const outside = (await loadOutsideScenarios()).map(({ lesson }) => lesson);
-  return [...FAMILIES.flatMap(({ lessons }) => lessons), ...outside];
+  return [...(await loadLessons()), ...outside];
 }
 
 /**
@@ -95,9 +98,7 @@ export function getFamilyFolder(): string | undefined {
 /** Returns the file that defines an outside scenario, or null for a built-in one. */
 export function findOutsideFile({ family }: Scenario): string | null {
   const folder = process.env[FOLDER];
-  const isBuiltIn = [MODELS_ID, LIVE_ID, ...FAMILIES.map(({ id }) => id)].includes(
-    family?.id ?? '',
-  );
+  const isBuiltIn = [MODELS_ID, LIVE_ID, ...Object.keys(SYSTEMS)].includes(family?.id ?? '');
   return folder === undefined || isBuiltIn ? null : findScenariosFile(folder);
 }
 
@@ -119,14 +120,17 @@ function findScenariosFile(folder: string): string | null {
 /** A load error in an outside family is invalid input, not an internal error. */
 async function validateOutsideFamily(): Promise<string | null> {
   try {
-    return listProblems(await loadOutsideScenarios())[0] ?? null;
+    return listProblems(await loadOutsideScenarios(), await loadFamilies())[0] ?? null;
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     return `The family cannot be loaded: ${getBrokenInvariant(error) ?? why}`;
   }
 }
 
-function listProblems(scenarios: readonly Scenario[]): readonly string[] {
+function listProblems(
+  scenarios: readonly Scenario[],
+  builtIn: readonly Family[],
+): readonly string[] {
   const family = scenarios[0]?.family;
-  return family ? validateFamily(family, scenarios, FAMILIES) : ['The family has no scenarios.'];
+  return family ? validateFamily(family, scenarios, builtIn) : ['The family has no scenarios.'];
 }

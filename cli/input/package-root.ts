@@ -1,2 +1,7 @@
-/** The package's folder. This file is one level below it: in `cli`, or in `lib` when built. */
-export const PACKAGE_ROOT: URL = new URL('../..', import.meta.url);
+/** The package's folder. This code runs from the sources and from `lib/`, at different depths. */
+import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
+
+const MANIFEST = createRequire(import.meta.url).resolve('lightcone/package.json');
+
+export const PACKAGE_ROOT: URL = new URL('.', pathToFileURL(MANIFEST));

@@ -8,6 +8,7 @@ import { extname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { listen, type Listener } from './listen.ts';
+import { PACKAGE_ROOT } from '../input/package-root.ts';
 
 export type PageServer = Listener;
 
@@ -15,7 +16,7 @@ export type PageServer = Listener;
  * The built page. `dist` is beside this file's folder, which is `cli` in a checkout and `lib` in
  * the package.
  */
-export const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
+export const PAGE = fileURLToPath(new URL('dist', PACKAGE_ROOT));
 
 /**
  * @param port the first port to try; 0 lets the system choose

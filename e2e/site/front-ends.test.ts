@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import * as library from '../lib/index.js';
+import * as library from '../../lib/index.js';
 import { isDue } from '../../sim-core/testing/depth.ts';
 import { test } from '../support/fixtures.ts';
 import { BRIEF, open } from '../support/page-actions.ts';

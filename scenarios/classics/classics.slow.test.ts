@@ -6,10 +6,11 @@ import { toAlgorithmSource } from '../../sim-core/lesson/classic-source.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { readText } from '../../sim-core/testing/repository.ts';
 import { SCENARIOS } from './scenarios.ts';
+import { getLessonFolder } from '../../sim-core/lesson/folder.ts';
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const { id, seed, variants } = scenario.lesson;
-  const path = `scenarios/${id}/protocol.ts`;
+  const path = `${getLessonFolder(id)}/protocol.ts`;
   const source = readText(path)!;
   const algorithm = toAlgorithmSource(source);
 
@@ -18,7 +19,9 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     // Commands bring their handlers, and claims that do not depend on the script.
     const limit = algorithm.includes('.command(') ? 165 : 110;
     expect(algorithm.trimEnd().split('\n').length).toBeLessThanOrEqual(limit);
-    expect(readText(`scenarios/${id}/lesson.ts`)!.split('\n').length).toBeLessThanOrEqual(120);
+    expect(readText(`${getLessonFolder(id)}/lesson.ts`)!.split('\n').length).toBeLessThanOrEqual(
+      120,
+    );
   });
 
   it('shows students none of the lesson’s texts with the code', () => {

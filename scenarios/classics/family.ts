@@ -3,6 +3,7 @@ import type { Family } from '../../sim-core/lesson/family.ts';
 import { OWN_CLAIM_SOURCE } from '../../sim-core/lesson/protocol-names.ts';
 import { INTRODUCTIONS } from './introductions.ts';
 import { LESSONS } from './lessons.ts';
+import { CORRECTIONS, FORMER_LESSONS } from './corrections.ts';
 
 /** A claim's id comes from its name, and its sentence is that name with a full stop. */
 const CLAIM_NAMES = LESSONS.flatMap(({ claims }) => claims)
@@ -30,7 +31,6 @@ export const FAMILY: Family = {
   id: 'classics',
   title: 'Classic algorithms',
   about: 'The algorithms of a university course, each in one short file that you can edit.',
-  place: 10,
   declaresEvents: true,
   hasStrictRates: true,
   documents: [...new Set(LESSONS.map(({ source }) => source.document))],
@@ -54,6 +54,8 @@ export const FAMILY: Family = {
     },
   ],
   protocols: [],
+  corrections: CORRECTIONS,
+  formerLessons: FORMER_LESSONS,
   guide: {
     words: { isLiteral: true },
     bookkeeping: { participant: ['nextVote'], device: ['hasSynced', 'sent'] },

@@ -2,17 +2,19 @@
 import type { FamilyInfo } from '../../sim-core/lesson/family.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
+import { CORRECTIONS, FORMER_LESSONS } from './corrections.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'kvs',
   title: 'Replicated store (Flux)',
   about: 'A hash tree that brokers replicate from rank to rank, with watches, events and RPCs.',
-  place: 2,
   declaresEvents: true,
   hasStrictRates: true,
   documents: ['Flux RFC 9', 'Flux RFC 3', 'flux-core', 'flux-kvs(1)'],
   faultModel: FAULT_MODEL,
-  protocols: ['kvs', 'flux', 'program'],
+  protocols: ['kvs/protocol', 'shared/program'],
+  corrections: CORRECTIONS,
+  formerLessons: FORMER_LESSONS,
   guide: {
     lanes: { rank0: 'leader', brokers: 'replica' },
     steps: {

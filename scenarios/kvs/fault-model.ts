@@ -1,13 +1,8 @@
 /** Fault model of Flux and its key-value store. */
 import { findFailedCall, findLateMessage } from '../../sim-core/lesson/evidence/events.ts';
 import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
-import {
-  type Assumption,
-  type FaultModel,
-  OURS,
-  TCP_NEVER_DUPLICATES,
-} from '../../sim-core/lesson/fault-model.ts';
-import { TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
+import { type Assumption, type FaultModel, OURS } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES, TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
 import { prose } from '../shared/vocabulary.ts';
 import {
   findLateSubscription,

@@ -4,18 +4,19 @@ import { DECISION, PYTHON, RWLOCK } from './lessons/documents.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
+import { CORRECTIONS } from './corrections.ts';
 
 export const FAMILY: Family = {
   id: 'locks',
   title: 'Locks and leases',
   about: 'Threads that block on each other, and leases for processes that share no memory.',
-  place: 7,
   declaresEvents: true,
   hasStrictRates: true,
   documents: [DECISION, PYTHON, RWLOCK],
   lessons: LESSONS,
   faultModel: FAULT_MODEL,
-  protocols: ['locks', 'lease', 'redis', 'program'],
+  protocols: ['locks/protocol', 'shared/redis', 'shared/program'],
+  corrections: CORRECTIONS,
   guide: {
     lanes: { Redis: 'lock server', Replica: 'lock server' },
     steps: {

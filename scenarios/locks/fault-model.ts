@@ -1,5 +1,6 @@
 /** Fault model of the locks. Fencing tolerates any pause, delay or clock error. */
-import { OURS, TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { OURS, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../shared/tcp-assumption.ts';
 import { PYTHON, REDIS_LOCKS } from './lessons/documents.ts';
 
 const LEASE = ['locks/lease'];

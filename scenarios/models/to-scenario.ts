@@ -13,6 +13,7 @@ import { FAMILY as raft } from '../raft/family.ts';
 import { FAMILY as ring } from '../ring/family.ts';
 import { holds, sometimes, TOO_RARE_FOR_SEEDS } from '../shared/vocabulary.ts';
 import { MAX_SIZE, type Model, type ModelVariant } from './define/model.ts';
+import { CORRECTIONS } from './corrections.ts';
 
 export function toScenario(model: Model): Scenario {
   const build = (variant: string, { size }: Parameters = {}): MinimalModel =>
@@ -93,12 +94,12 @@ function toFamily(model: Model, lesson: Lesson): Family {
     id: MODELS_ID,
     title: 'Models',
     about: 'Small protocols without a lesson, written for model checking.',
-    place: 0,
     declaresEvents: true,
     hasStrictRates: true,
     documents: [model.source],
     lessons: [lesson],
     protocols: related?.protocols ?? [],
+    corrections: CORRECTIONS,
     guide: model.guide ?? related?.guide ?? {},
   };
 }

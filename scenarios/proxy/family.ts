@@ -5,6 +5,7 @@ import { COMMUNICATION, SOURCE } from './lessons/documents.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
+import { CORRECTIONS } from './corrections.ts';
 
 /** States hidden on the lanes, because the operation bars already show calls and work. */
 const HIDDEN_STATES = Object.fromEntries(
@@ -26,13 +27,13 @@ export const FAMILY: Family = {
   id: 'proxy',
   title: 'Master and workers (MARO)',
   about: 'A master gives work to many workers and acts when enough of them have replied.',
-  place: 9,
   declaresEvents: true,
   hasStrictRates: true,
   documents: [COMMUNICATION, SOURCE],
   lessons: LESSONS,
   faultModel: FAULT_MODEL,
-  protocols: ['maro', 'zeromq', 'redis', 'program'],
+  protocols: ['proxy/protocol', 'shared/zeromq', 'shared/redis', 'shared/program'],
+  corrections: CORRECTIONS,
   guide: {
     lanes: { redis: 'registry' },
     ...SOCKETS,

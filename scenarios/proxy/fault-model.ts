@@ -10,12 +10,8 @@ import {
 } from '../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import { selectNodes } from '../../sim-core/lesson/evidence/quorum.ts';
-import {
-  OURS,
-  TCP_NEVER_DUPLICATES,
-  type Assumption,
-  type FaultModel,
-} from '../../sim-core/lesson/fault-model.ts';
+import { OURS, type Assumption, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../shared/tcp-assumption.ts';
 
 const PROXY = 'MARO v0.3, proxy.py';
 const STALLS = ['delay', 'partition', 'pause'] as const;

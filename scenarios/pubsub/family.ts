@@ -4,18 +4,19 @@ import { SOCKETS, ZEROMQ_WORDS } from '../shared/zeromq-words.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
+import { CORRECTIONS } from './corrections.ts';
 
 export const FAMILY: Family = {
   id: 'pubsub',
   title: 'Pub-sub over ZeroMQ',
   about: 'Broadcasting to all subscribers over ZeroMQ’s PUB and SUB sockets.',
-  place: 5,
   declaresEvents: true,
   hasStrictRates: true,
   documents: ['Summary of My Explorative Work on the RPC Library', 'ZeroMQ guide'],
   lessons: LESSONS,
   faultModel: FAULT_MODEL,
-  protocols: ['pubsub', 'zeromq', 'program'],
+  protocols: ['pubsub/protocol', 'shared/zeromq', 'shared/program'],
+  corrections: CORRECTIONS,
   guide: {
     ...SOCKETS,
     steps: { routine: ['receive'] },

@@ -1,8 +1,8 @@
 /** Fault model of publish-subscribe over ZeroMQ. */
 import { ms } from '../../sim-core/base/time.ts';
 import { findEarlyEvent } from '../../sim-core/lesson/evidence/events.ts';
-import { OURS, TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
-import { TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
+import { OURS, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES, TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
 
 const RELIABILITY = 'ZeroMQ guide, chapter 4, Designing Reliability';
 const FLOW_CONTROL = 'ZeroMQ guide, chapter 7, Transferring Files';

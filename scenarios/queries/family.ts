@@ -7,6 +7,7 @@ import { DECISION, FLOWKIT } from './lessons/documents.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
 import { LESSONS } from './lessons.ts';
+import { CORRECTIONS } from './corrections.ts';
 
 const FINAL_STATES = ['completed', 'errored', 'cancelled'];
 
@@ -22,13 +23,19 @@ export const FAMILY: Family = {
   id: 'queries',
   title: 'Query cache (FlowKit)',
   about: 'Long-running queries, several processes and a shared cache.',
-  place: 8,
   declaresEvents: true,
   hasStrictRates: true,
   documents: [DECISION, FLOWKIT],
   lessons: LESSONS,
   faultModel: FAULT_MODEL,
-  protocols: ['flowkit', 'postgres', 'redis', 'locks', 'zeromq', 'program'],
+  protocols: [
+    'queries/protocol',
+    'shared/redis',
+    'locks/protocol',
+    'shared/zeromq',
+    'shared/program',
+  ],
+  corrections: CORRECTIONS,
   guide: {
     lanes: { FlowAPI: 'web server', flowmachines: 'backend', Redis: 'registry' },
     steps: {

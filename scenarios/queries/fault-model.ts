@@ -4,13 +4,8 @@
  */
 import { findEarlyEvent, findEvent } from '../../sim-core/lesson/evidence/events.ts';
 import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
-import {
-  OURS,
-  TCP_NEVER_DUPLICATES,
-  type Assumption,
-  type FaultModel,
-} from '../../sim-core/lesson/fault-model.ts';
-import { TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
+import { OURS, type Assumption, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES, TCP_DISCARDS_NOTHING } from '../shared/tcp-assumption.ts';
 import { DECISION, FLOWKIT } from './lessons/documents.ts';
 import {
   findFailedStatement,

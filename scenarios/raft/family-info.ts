@@ -4,12 +4,12 @@ import { DOCUMENT } from '../shared/ring-document.ts';
 import { RAFT_SAYS, RAFT_STEPS, RAFT_TIMERS, RAFT_VALUES } from './protocol/words.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
+import { CORRECTIONS, FORMER_LESSONS } from './corrections.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'raft',
   title: 'Raft',
   about: 'Consensus as in Figure 2 of the paper, plus the extensions in the thesis.',
-  place: 3,
   declaresEvents: true,
   hasStrictRates: true,
   documents: [
@@ -20,7 +20,9 @@ export const FAMILY: FamilyInfo = {
     'etcd, issue 20418 (2025)',
   ],
   faultModel: FAULT_MODEL,
-  protocols: ['raft', 'program'],
+  protocols: ['raft/protocol', 'shared/program'],
+  corrections: CORRECTIONS,
+  formerLessons: FORMER_LESSONS,
   guide: {
     lanes: {
       O: 'operator',

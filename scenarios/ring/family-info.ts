@@ -4,17 +4,18 @@ import { RAFT_SAYS, RAFT_STEPS } from '../raft/protocol/words.ts';
 import { DOCUMENT } from '../shared/ring-document.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
+import { CORRECTIONS } from './corrections.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'ring',
   title: 'Cluster resizing',
   about: 'A Master stops its members, reassigns their jobs, and resumes them.',
-  place: 6,
   declaresEvents: true,
   hasStrictRates: true,
   documents: [DOCUMENT],
   faultModel: FAULT_MODEL,
-  protocols: ['ring', 'locks', 'raft', 'program'],
+  protocols: ['ring/protocol', 'locks/protocol', 'raft/protocol', 'shared/program'],
+  corrections: CORRECTIONS,
   guide: {
     lanes: {
       Master: 'coordinator',

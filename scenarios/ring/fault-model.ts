@@ -2,12 +2,8 @@
 import { ms } from '../../sim-core/base/time.ts';
 import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import { findMissingMajority } from '../../sim-core/lesson/evidence/quorum.ts';
-import {
-  OURS,
-  TCP_NEVER_DUPLICATES,
-  type Assumption,
-  type FaultModel,
-} from '../../sim-core/lesson/fault-model.ts';
+import { OURS, type Assumption, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../shared/tcp-assumption.ts';
 import { DOCUMENT } from '../shared/ring-document.ts';
 import {
   findCrashedRunner,

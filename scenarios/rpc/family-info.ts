@@ -4,12 +4,12 @@ import { RAFT_SAYS, RAFT_STEPS } from '../raft/protocol/words.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../shared/zeromq-words.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
+import { CORRECTIONS } from './corrections.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'rpc',
   title: 'RPC over ZeroMQ',
   about: 'Requests and replies over ZeroMQ sockets, and what happens when no reply comes.',
-  place: 4,
   declaresEvents: true,
   hasStrictRates: true,
   documents: [
@@ -18,7 +18,8 @@ export const FAMILY: FamilyInfo = {
     'Interprocess Communication (IPC) Methods - zeromq and redis',
   ],
   faultModel: FAULT_MODEL,
-  protocols: ['rpc', 'pirate', 'zeromq', 'raft'],
+  protocols: ['rpc/protocol', 'shared/zeromq', 'raft/protocol'],
+  corrections: CORRECTIONS,
   guide: {
     transport: SOCKETS.transport,
     // The first table that applies to a run is shown.

@@ -9,12 +9,8 @@ import {
 } from '../../sim-core/lesson/evidence/events.ts';
 import { anyOf, findNodeFault, type FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import { findMissingMajority, selectNodes } from '../../sim-core/lesson/evidence/quorum.ts';
-import {
-  OURS,
-  TCP_NEVER_DUPLICATES,
-  type Assumption,
-  type FaultModel,
-} from '../../sim-core/lesson/fault-model.ts';
+import { OURS, type Assumption, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../shared/tcp-assumption.ts';
 
 const GUIDE = 'ZeroMQ guide, chapter 4';
 const STALLS = ['delay', 'partition', 'pause'] as const;

@@ -14,3 +14,11 @@ export const TCP_DISCARDS_NOTHING: Assumption = {
   ),
   lesson: 'rpc/blocked-forever',
 };
+
+export const TCP_NEVER_DUPLICATES: Assumption = {
+  sentence: 'The protocol runs over TCP, which never delivers a message twice.',
+  source: 'RFC 9293, section 3.4',
+  neededFor: 'safety',
+  faults: ['duplication'],
+  lesson: 'rpc/executed-twice',
+};

@@ -2,17 +2,19 @@
 import type { FamilyInfo } from '../../sim-core/lesson/family.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './lessons/labels.ts';
+import { CORRECTIONS, FORMER_LESSONS } from './corrections.ts';
 
 export const FAMILY: FamilyInfo = {
   id: 'store',
   title: 'Key-value store (wrpme)',
   about: 'Named, versioned entries on one server or on a ring of nodes.',
-  place: 1,
   declaresEvents: true,
   hasStrictRates: true,
   documents: ['wrpme manual'],
   faultModel: FAULT_MODEL,
-  protocols: ['store', 'program', 'locks'],
+  protocols: ['store/protocol', 'shared/program', 'locks/protocol'],
+  corrections: CORRECTIONS,
+  formerLessons: FORMER_LESSONS,
   guide: {
     steps: { callers: ['T1', 'T2'], results: { compare_and_swap: ['succeeds'] } },
     words: {

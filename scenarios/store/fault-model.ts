@@ -10,11 +10,11 @@ import {
 import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import {
   OURS,
-  TCP_NEVER_DUPLICATES,
   type Assumption,
   type FaultKind,
   type FaultModel,
 } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../shared/tcp-assumption.ts';
 import {
   findCrashWithLock,
   findLostReply,

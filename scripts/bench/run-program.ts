@@ -1,5 +1,5 @@
 /**
- * Runs `<name>-program.ts` in a child process, bundled like the published code, and yields the
+ * Runs `programs/<name>-program.ts` in a child process, bundled like the published code, and yields the
  * figures that it prints with `printFigures`.
  */
 import { spawn } from 'node:child_process';
@@ -18,7 +18,7 @@ export async function* runProgram(
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
   try {
     const script = join(folder, 'program.mjs');
-    writeFileSync(script, await bundle(`scripts/bench/${name}-program.ts`, 'es'));
+    writeFileSync(script, await bundle(`scripts/bench/programs/${name}-program.ts`, 'es'));
     const child = spawn(process.execPath, ['--expose-gc', script, ...args], {
       env: { ...process.env, NODE_ENV: 'production' },
       stdio: ['ignore', 'pipe', 'inherit'],

@@ -3,7 +3,6 @@
  * that compute them. The configuration does not import those modules, because Vite's loader would
  * need several seconds for them.
  */
-import { runInThisContext } from 'node:vm';
 import type { Plugin } from 'vite';
 import type { DATA } from './catalogue-data.ts';
 import { bundleGraph, listSourceFiles } from './graph.ts';
@@ -36,11 +35,10 @@ export function inlineCatalogue(): Plugin {
 async function computeCatalogue(): Promise<Catalogue> {
   const [script] = await bundleGraph({
     input: 'scripts/build/catalogue-data.ts',
-    output: { format: 'iife', name: 'catalogue', minify: false, codeSplitting: false },
+    output: { format: 'es', minify: false, codeSplitting: false },
   });
-  const data = runInThisContext(
-    `(() => { 'use strict'; ${script.code}; return catalogue.DATA; })()`,
-  );
+  const url = `data:text/javascript;base64,${Buffer.from(script.code).toString('base64')}`;
+  const { DATA: data } = await import(url);
   return { data, files: listSourceFiles(script) };
 }
 

@@ -75,7 +75,9 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
 
 /** Puts each protocol's raw source text, which users can read in the page, into one chunk. */
 function getRulesChunk(id: string): string | null {
-  const [, protocol] = /\/protocols\/([\w-]+)\/.*\?raw$/.exec(id) ?? [];
+  const [, family, shared] =
+    /\/scenarios\/(?:([\w-]+)\/protocol|shared\/([\w-]+))\/.*\?raw$/.exec(id) ?? [];
+  const protocol = family ?? shared;
   return protocol === undefined ? null : `rules-${protocol}`;
 }
 

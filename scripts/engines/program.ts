@@ -11,14 +11,14 @@ import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { COUNTERS, NATIVE_CASES } from '../../sim-core/testing/authoring/engine-cases.ts';
 import { observeCase, toCaseSource } from '../../sim-core/testing/authoring/engine-cases.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
-import { SCENARIOS } from '../../scenarios/all.ts';
+import { loadScenariosFor } from '../../scenarios/load.ts';
 import type { RunFingerprint } from '../../scenarios/testing/stored/variant-runs.ts';
 
 export interface EngineProgram {
   /** @param specs a list of specs, as JSON */
-  fingerprints(specs: string): string;
+  fingerprints(specs: string): Promise<string>;
   /** Every event of one run. @param spec as JSON */
-  events(spec: string): string;
+  events(spec: string): Promise<string>;
   /** Lists the protocols whose result here is not that of QuickJS. */
   differences(): string;
   /** If this is false, the product runs every user's protocol in QuickJS. */
@@ -26,14 +26,16 @@ export interface EngineProgram {
 }
 
 const api: EngineProgram = {
-  fingerprints(text) {
+  async fingerprints(text) {
     const specs = JSON.parse(text) as RunSpec[];
-    return JSON.stringify(specs.map(runFingerprinted));
+    return JSON.stringify(await Promise.all(specs.map(runFingerprinted)));
   },
-  events(text) {
+  async events(text) {
     const spec = JSON.parse(text) as RunSpec;
     const events: TraceEvent[] = [];
-    run(getScenario(spec), spec, { recorder: { event: (event) => void events.push(event) } });
+    run(await loadScenario(spec), spec, {
+      recorder: { event: (event) => void events.push(event) },
+    });
     return JSON.stringify(events);
   },
   differences() {
@@ -56,13 +58,14 @@ const api: EngineProgram = {
 
 Object.assign(globalThis, { program: api });
 
-function runFingerprinted(spec: RunSpec): RunFingerprint {
-  const { fingerprint, events } = run(getScenario(spec), spec);
+async function runFingerprinted(spec: RunSpec): Promise<RunFingerprint> {
+  const { fingerprint, events } = run(await loadScenario(spec), spec);
   return { spec, fingerprint, events };
 }
 
-function getScenario(spec: RunSpec): Scenario {
-  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === spec.scenario);
+async function loadScenario(spec: RunSpec): Promise<Scenario> {
+  const scenarios = await loadScenariosFor(spec.scenario);
+  const scenario = scenarios.find(({ lesson }) => lesson.id === spec.scenario);
   assert(scenario !== undefined, `there is a scenario ${spec.scenario}`);
   return scenario;
 }

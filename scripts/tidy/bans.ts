@@ -34,8 +34,8 @@ function isInScope({ scope }: Ban, path: string, source: string, index: number):
   return scope === 'code' && extractCode(path, source)[index] !== ' ';
 }
 
-/** The loaders of scenarios, challenges and live clusters. */
-const LOADERS = /^scenarios\/(?:challenges\/|live\/)?load\.ts$/;
+/** The loaders of scenarios and challenges, and the lists that tests and the build load at once. */
+const LOADERS = /^scenarios\/(?:(?:challenges\/)?load|systems|all|families|live-scenarios)\.ts$/;
 
 /** These files name the banned APIs in order to ban them in a user's protocol. */
 const GLOBALS_GUARD = 'sim-core/authoring/runtime/environment/globals.ts';
@@ -116,7 +116,7 @@ export const BANS: readonly Ban[] = [
     pattern: /\bcreateActor\b/g,
     scope: 'code',
     appliesTo: (path) => isEngineFile(path) && !ACTOR_FILES.includes(path),
-    example: ['sim-core/protocols/a/a.ts', 'const actor = createActor(machine);'],
+    example: ['scenarios/a/protocol/a.ts', 'const actor = createActor(machine);'],
   },
   {
     sentence: 'state machines are pure; do not start an actor',
@@ -131,7 +131,7 @@ export const BANS: readonly Ban[] = [
       /\binvoke:\s*\[?\{\s*src\b|\bspawnChild\b|\bspawn\(|\bfrom(?:Promise|Callback|Observable)\b/g,
     scope: 'code',
     appliesTo: isEngineFile,
-    example: ['sim-core/protocols/a/a.machine.ts', 'const calling = { invoke: { src: ask } };'],
+    example: ['scenarios/a/protocol/a.machine.ts', 'const calling = { invoke: { src: ask } };'],
   },
   {
     sentence: 'do not disable lint rules',

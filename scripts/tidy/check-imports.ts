@@ -2,7 +2,8 @@
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 import { parseImports, type Import } from './imports.ts';
-import { IMPORT_TABLE } from './import-rules.ts';
+import { findProtocol, IMPORT_TABLE, PROTOCOLS } from './import-rules.ts';
+import { SHOWN_DATA } from './page-import-rules.ts';
 
 const TEST_HELPER = /^(?:cli|scenarios|sim-core)\/(?:.*\/)?testing\//;
 
@@ -25,6 +26,7 @@ function findScriptImports(path: string, source: string): readonly Finding[] {
 }
 
 function findRow(path: string): string | null {
+  if (findProtocol(path) !== null) return PROTOCOLS;
   const rows = Object.keys(IMPORT_TABLE).filter((row) => isUnder(path, row));
   return rows.toSorted((a, b) => b.length - a.length)[0] ?? null;
 }
@@ -36,10 +38,11 @@ function isUnder(path: string, row: string): boolean {
 
 function mayImport(path: string, row: string, each: Import): boolean {
   const allowed = IMPORT_TABLE[row] ?? [];
-  // The page imports this file, so it must not load any protocol's code.
-  if (path === 'scenarios/shared/shown-data.ts') return each.typesOnly;
+  // The page imports these files, so they must not load any protocol's code.
+  if (isShownData(path)) return each.typesOnly;
+  if (isShownData(each.target)) return allowed.includes(SHOWN_DATA);
   if (each.isPackage) return allowed.includes(each.target);
-  if (row === 'sim-core/protocols' && !respectsProtocolBoundary(path, each.target)) return false;
+  if (row === PROTOCOLS && !respectsProtocolBoundary(path, each.target)) return false;
   if (allowed.includes(each.target)) return true;
   const target = findRow(each.target);
   if (target === null || allowed.includes(`!${target}`)) return false;
@@ -49,10 +52,12 @@ function mayImport(path: string, row: string, each: Import): boolean {
 
 /** A protocol may import only the entry point of another protocol. */
 function respectsProtocolBoundary(path: string, target: string): boolean {
-  const protocol = /^sim-core\/protocols\/[^/]+\//;
-  const own = protocol.exec(path)?.[0];
-  const other = protocol.exec(target)?.[0];
-  return other === undefined || other === own || target === `${other}index.ts`;
+  const other = findProtocol(target);
+  return other === null || other === findProtocol(path) || target === `${other}/index.ts`;
+}
+
+function isShownData(path: string): boolean {
+  return path === `${findProtocol(path)}/shown-data.ts`;
 }
 
 function describeViolation(row: string, { specifier, typesOnly }: Import): string {

@@ -1,18 +1,19 @@
 /**
- * Folder rules for the page. Folders are layers, so imports between them go in one direction,
- * including type imports. Each folder is small enough to scan at a glance.
+ * Folder rules. Imports between two folders go in one direction, including type imports. Each
+ * folder is small enough to scan at a glance.
  */
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 import { parseImports } from './imports.ts';
 import type { File } from './repository.ts';
+import { getOrAdd } from '../../sim-core/base/get-or-add.ts';
 
 const MAX_FILES = 40;
 
 /** Finds folders with too many files. Tests count, but test data does not. */
 export function checkFolderSizes(files: readonly File[]): readonly Finding[] {
   const inside = new Map<string, number>();
-  for (const { path } of files.filter(isPageFile)) {
+  for (const { path } of files.filter(isCode)) {
     inside.set(getFolder(path), (inside.get(getFolder(path)) ?? 0) + 1);
   }
   return [...inside]
@@ -22,16 +23,39 @@ export function checkFolderSizes(files: readonly File[]): readonly Finding[] {
     });
 }
 
-/** Finds import cycles between folders, direct or indirect. Reports each cycle once. */
+/**
+ * Finds import cycles, direct or indirect. Reports each cycle once. A folder counts alone, so that
+ * it and its subfolder cannot import each other. It also counts with all its subfolders, against
+ * the folders beside it.
+ */
 export function checkCycles(files: readonly File[]): readonly Finding[] {
-  const sources = files.filter((file) => isPageFile(file) && isSource(file.path));
-  const imports = new Map<string, Set<string>>();
-  for (const { path, source } of sources.filter((file) => !isTest(file.path))) {
-    const from = getFolder(path);
-    const targets = parseImports(path, source).map(({ target }) => getFolder(target));
-    const others = targets.filter((to) => to !== from && to.startsWith('app'));
-    imports.set(from, new Set([...(imports.get(from) ?? []), ...others]));
+  const alone = new Map<string, Set<string>>();
+  const whole = new Map<string, Set<string>>();
+  const sources = files.filter((file) => isCode(file) && isSource(file.path) && !isTest(file.path));
+  for (const { path, source } of sources) {
+    for (const { target, isPackage } of parseImports(path, source)) {
+      const from = getFolder(path);
+      const to = getFolder(target);
+      if (isPackage || from === to || from === '' || to === '') continue;
+      getOrAdd(alone, from, () => new Set()).add(to);
+      const siblings = findSiblings(from, to);
+      if (siblings) getOrAdd(whole, siblings[0], () => new Set()).add(siblings[1]);
+    }
   }
+  const found = [...listCycles(alone), ...listCycles(whole)];
+  return [...new Map(found.map((one) => [one.sentence, one])).values()];
+}
+
+/** Returns the two folders at which the paths part, or null if one contains the other. */
+function findSiblings(from: string, to: string): readonly [string, string] | null {
+  const own = from.split('/');
+  const other = to.split('/');
+  const depth = own.findIndex((name, index) => name !== other[index]);
+  if (depth < 0 || depth === other.length) return null;
+  return [own.slice(0, depth + 1).join('/'), other.slice(0, depth + 1).join('/')];
+}
+
+function listCycles(imports: ReadonlyMap<string, ReadonlySet<string>>): Finding[] {
   const reported = new Set<string>();
   return [...imports.keys()].flatMap((folder) => {
     const cycle = findCycle(folder, imports);
@@ -70,8 +94,8 @@ export function checkLayerOrder(
   );
 }
 
-function isPageFile({ path }: File): boolean {
-  return path.startsWith('app/') && !path.includes('/testdata/');
+function isCode({ path }: File): boolean {
+  return /\.(?:tsx?|js|css)$/.test(path) && !path.includes('/testdata/');
 }
 
 function getFolder(path: string): string {

@@ -2,7 +2,16 @@
  * Import table: which folders may import which. Any import that is not listed is forbidden, and
  * adding one is a design decision. Type imports count. Files of the same row may import each other.
  */
-import { FRONT_END, PAGE_IMPORTS, RUNS } from './page-import-rules.ts';
+import { BASE, FRONT_END, PAGE_IMPORTS, RUNS } from './page-import-rules.ts';
+
+/** The row of every built-in protocol. */
+export const PROTOCOLS = 'scenarios/*/protocol';
+
+/** Returns the folder of the built-in protocol that has this file, or null. */
+export function findProtocol(path: string): string | null {
+  const folder = /^scenarios\/(?:[^/]+\/protocol|shared\/(?:program|redis|zeromq))(?=\/)/;
+  return folder.exec(path)?.[0] ?? null;
+}
 
 /**
  * A file belongs to the row that is the longest prefix of its path. An entry is a row, a file or a
@@ -10,22 +19,15 @@ import { FRONT_END, PAGE_IMPORTS, RUNS } from './page-import-rules.ts';
  * names after a `!`.
  */
 export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
+  // The engine serves every system, so none of its rows lists a folder of `scenarios/`.
   'sim-core/base': ['@exodus/bytes', 'jsonc-parser'],
-  'sim-core/network': ['sim-core/base'],
-  'sim-core/kernel': ['sim-core/base', 'sim-core/network', 'xstate'],
-  'sim-core/trace': ['sim-core/base', 'sim-core/network', 'sim-core/kernel', 'fflate'],
-  'sim-core/checkers': ['sim-core/base', 'sim-core/trace'],
-  'scenarios/proxy/conditions': ['sim-core/base'],
-  'sim-core/protocols': [
-    'sim-core/base',
-    'scenarios/proxy/conditions',
-    'sim-core/kernel',
-    'sim-core/trace',
-    'sim-core/checkers',
-    'xstate',
-  ],
+  'sim-core/conventions': ['sim-core/base'],
+  'sim-core/network': [...BASE],
+  'sim-core/kernel': [...BASE, 'sim-core/network', 'xstate'],
+  'sim-core/trace': [...BASE, 'sim-core/network', 'sim-core/kernel', 'fflate'],
+  'sim-core/checkers': [...BASE, 'sim-core/trace'],
   'sim-core/spec': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/network',
     'sim-core/kernel',
     'sim-core/trace',
@@ -33,7 +35,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'fflate',
   ],
   'sim-core/lesson': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/network',
     'sim-core/kernel',
     'sim-core/trace',
@@ -41,7 +43,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/spec',
   ],
   'sim-core/run': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/network',
     'sim-core/kernel',
     'sim-core/trace',
@@ -50,13 +52,13 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/lesson',
   ],
   // The results of searches and samples: their schemas and their wording.
-  'sim-core/reports': ['sim-core/base', 'sim-core/kernel', 'sim-core/checkers', ...RUNS, 'zod'],
+  'sim-core/reports': [...BASE, 'sim-core/kernel', 'sim-core/checkers', ...RUNS, 'zod'],
   // Each operation, once for all front ends.
-  'sim-core/jobs': ['sim-core/base', ...RUNS, 'sim-core/reports', 'sim-core/explore', 'zod'],
+  'sim-core/jobs': [...BASE, ...RUNS, 'sim-core/reports', 'sim-core/explore', 'zod'],
   // The algorithms. Front ends reach them only through jobs.
   'sim-core/explore': [
     'sim-core/reports',
-    'sim-core/base',
+    ...BASE,
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
@@ -66,15 +68,22 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'sim-core/sketches': [
     'sim-core/spec/link.ts',
     'sim-core/spec/typed-text.ts',
-    'sim-core/base',
+    ...BASE,
     'sim-core/trace',
     'sim-core/checkers',
     'sim-core/formats/exchange',
     'get-east-asian-width',
   ],
+  'sim-core/sketches/files': [
+    ...BASE,
+    'sim-core/checkers',
+    'sim-core/formats/exchange',
+    'sim-core/formats/imports',
+    'sim-core/sketches',
+  ],
   'sim-core/teaching': [
     'sim-core/sketches',
-    'sim-core/base',
+    ...BASE,
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
@@ -83,24 +92,65 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'zod',
   ],
   // A user's protocol. `program` is the boundary between its runtime and the engine.
-  'sim-core/authoring/program': ['sim-core/base', 'sim-core/kernel', 'js-tokens'],
+  'sim-core/authoring/program': [...BASE, 'sim-core/kernel', 'js-tokens', 'xstate'],
   'sim-core/authoring/api': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/kernel/parts/drawing.ts',
     'sim-core/authoring/program',
   ],
   'sim-core/authoring/runtime': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/kernel',
     'sim-core/checkers',
     'sim-core/authoring/program',
     'sim-core/authoring/api',
     'sim-core/authoring/engines',
+  ],
+  'sim-core/authoring/syntax': [
+    ...BASE,
+    'sim-core/spec',
+    'sim-core/authoring/program',
+    'sucrase',
+    'acorn',
+    '@lezer/javascript',
+  ],
+  // Validation of a sandbox's replies.
+  'sim-core/authoring/replies': [
+    ...BASE,
+    'sim-core/kernel',
+    'sim-core/checkers',
+    'sim-core/spec',
+    'sim-core/authoring/program',
+    'zod',
+  ],
+  // A user's XState machines.
+  'sim-core/authoring/xstate': [
+    ...BASE,
+    'sim-core/kernel',
+    'sim-core/checkers',
+    'sim-core/authoring/api',
+    'sim-core/authoring/program',
+    'sim-core/authoring/replies',
+    'sim-core/authoring/runtime',
+    'sim-core/authoring/syntax',
+    'acorn',
+    'xstate',
+    'zod',
+  ],
+  'sim-core/authoring/loader': [
+    ...BASE,
+    'sim-core/kernel',
+    'sim-core/checkers',
+    'sim-core/authoring/api',
+    'sim-core/authoring/engines',
+    'sim-core/authoring/program',
+    'sim-core/authoring/runtime',
+    'sim-core/authoring/xstate',
     'xstate',
   ],
-  'sim-core/authoring/engines': ['sim-core/base', 'sim-core/authoring/program'],
+  'sim-core/authoring/engines': [...BASE, 'sim-core/authoring/program'],
   'sim-core/authoring/scenario': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/network',
     'sim-core/kernel',
     'sim-core/trace',
@@ -108,11 +158,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...RUNS,
     'sim-core/authoring/program',
     'sim-core/authoring/scenario/teaching',
-    'xstate',
+    'sim-core/authoring/xstate',
   ],
   // A lesson's answer key comes from searches.
   'sim-core/authoring/scenario/teaching': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
@@ -123,7 +173,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/authoring/scenario',
   ],
   'sim-core/authoring/source': [
-    'sim-core/base',
+    ...BASE,
     ...RUNS,
     'sim-core/authoring/*',
     'sucrase',
@@ -131,9 +181,9 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     '@lezer/javascript',
     'zod',
   ],
-  // Validation of a sandbox's replies, and the script that runs inside it.
+  // A program in a sandbox, and the script that runs inside it.
   'sim-core/authoring/isolated': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/kernel',
     'sim-core/checkers',
     'sim-core/spec',
@@ -142,7 +192,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   ],
   // Grading of a student's code.
   'sim-core/teaching/grading': [
-    'sim-core/base',
+    ...BASE,
     ...RUNS,
     'sim-core/reports',
     'sim-core/checkers',
@@ -150,37 +200,55 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/teaching',
     'sim-core/authoring/*',
   ],
-  'sim-core/formats/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', ...RUNS],
+  'sim-core/formats/exchange': [...BASE, 'sim-core/trace', 'sim-core/checkers', ...RUNS],
   // Readers of other tools' files.
   'sim-core/formats/imports': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/network',
     'sim-core/trace',
     'sim-core/checkers',
     'sim-core/formats/exchange',
-    'sim-core/sketches',
     'csv-parse',
     'fflate',
     'jsonc-parser',
     're2js',
   ],
+  // The entry points, which choose a reader or a writer.
+  'sim-core/formats': [
+    ...BASE,
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/formats/*',
+    'fflate',
+  ],
   // Writers of other tools' files. The EDN export checks itself with the reader.
   'sim-core/formats/exports': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/network/partitions.ts',
     'sim-core/trace',
     'sim-core/checkers',
     'sim-core/formats/exchange',
     'sim-core/formats/imports',
   ],
+  'scenarios/proxy/conditions': ['sim-core/base'],
+  [PROTOCOLS]: [
+    ...BASE,
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'scenarios/proxy/conditions',
+    'scenarios/shared/circle.ts',
+    'scenarios/shared/send-order.ts',
+    'xstate',
+  ],
   scenarios: [
-    'sim-core/base',
+    ...BASE,
     'sim-core/network',
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/checkers',
     ...RUNS,
-    'sim-core/protocols',
+    PROTOCOLS,
     'scenarios/classics',
     'scenarios/proxy/conditions',
     'sim-core/explore',
@@ -188,10 +256,10 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/sketches',
   ],
 
-  'scenarios/assignments': ['sim-core/base', 'sim-core/authoring/*', '#lightcone'],
+  'scenarios/assignments': [...BASE, 'sim-core/authoring/*', '#lightcone'],
   // `classics.slow.test.ts` checks that each `protocol.ts` imports only `#lightcone`.
   'scenarios/classics': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/kernel',
     'sim-core/trace',
     'sim-core/lesson',
@@ -240,9 +308,10 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   ],
   // The library loads it too, so it imports none of Node's modules.
   'cli/bundler': [
-    'sim-core/base',
+    ...BASE,
     'sim-core/spec',
     'sim-core/authoring/source',
+    'sim-core/authoring/syntax',
     'sim-core/teaching/students-copy.ts',
     'acorn',
     'esbuild',

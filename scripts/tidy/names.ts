@@ -1,6 +1,7 @@
 /** Rules for file names and file headers. */
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
+import { findProtocol } from './import-rules.ts';
 
 export function checkNames(path: string, source: string): readonly Finding[] {
   if (!isSource(path)) return [];
@@ -9,7 +10,7 @@ export function checkNames(path: string, source: string): readonly Finding[] {
   const findings: Finding[] = [];
   if (GENERIC_NAME.test(name))
     findings.push(found('generic file name: name the file after its contents'));
-  if (/^index\.tsx?$/.test(name) && !ENTRY_POINT.test(path)) {
+  if (/^index\.tsx?$/.test(name) && !isEntryPoint(path)) {
     findings.push(found('no barrel files: import from the defining module'));
   }
   if (!isTest(path) && !/^\s*\/[*/]/.test(source)) {
@@ -20,5 +21,7 @@ export function checkNames(path: string, source: string): readonly Finding[] {
 
 const GENERIC_NAME = /^(?:utils?|helpers?|types|common|misc|shared)\.tsx?$/;
 
-/** The only allowed index files: the entry points of a protocol, the engine and the package. */
-const ENTRY_POINT = /^(?:sim-core\/(?:protocols\/[^/]+\/)?|package\/)index\.ts$/;
+/** The only allowed index files are the entry points of a protocol and of the package. */
+function isEntryPoint(path: string): boolean {
+  return path === 'package/index.ts' || findProtocol(path) !== null;
+}

@@ -3,12 +3,18 @@
  * layer, folders may import each other as long as they form no cycle (`folders.ts`).
  */
 
+/** An entry for the types that each protocol shows to the page. */
+export const SHOWN_DATA = 'scenarios/*/protocol/shown-data.ts';
+
+/** General code, and the names and formats of a user's protocol. */
+export const BASE = ['sim-core/base', 'sim-core/conventions'];
+
 /** Run specs, lessons, and the code that runs them. */
 export const RUNS = ['sim-core/spec', 'sim-core/lesson', 'sim-core/run'];
 
 /** The engine folders that the page may import: base types, runs, traces, verdicts and teaching. */
 const ENGINE = [
-  'sim-core/base',
+  ...BASE,
   ...RUNS,
   'sim-core/trace',
   'sim-core/checkers',
@@ -28,7 +34,7 @@ const MODEL = [
   ...ENGINE,
   'app/ui',
   'sim-core/formats/exchange',
-  'scenarios/shared/shown-data.ts',
+  SHOWN_DATA,
   'scenarios/cards.ts',
   'scenarios/models/model-cards.ts?data',
   'scenarios/live-cards.ts?data',
@@ -96,7 +102,9 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...PANELS,
     'grading/downloads/readers/input.ts',
     'scenarios/hidden-bugs.ts',
+    'scenarios/shared/circle.ts',
     'scenarios/proxy/conditions',
+    'sim-core/formats',
     'sim-core/formats/exports',
     '@lezer/javascript',
     'elkjs',

@@ -6,19 +6,10 @@ import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 import { parseImports } from './imports.ts';
 import type { File } from './repository.ts';
+import { findProtocol } from './import-rules.ts';
 
 /** The page's entry point. */
 export const PAGE = 'app/main.tsx';
-
-/**
- * Modules that the page must not load. The only protocol files that it may load are the wording of
- * claims and measures.
- */
-const FORBIDDEN = [
-  /^xstate$/,
-  /^sim-core\/protocols\/(?!\w+\/(?:claims\/)?(?:[\w-]+-)?(?:claim|measure)-words\.ts$)/,
-  /^scenarios\/all\.ts$/,
-];
 
 /** Returns one finding per forbidden module, with the import chain that leads to it. */
 export function checkPageImports(files: readonly File[], entry: string = PAGE): readonly Finding[] {
@@ -31,8 +22,14 @@ export function checkPageImports(files: readonly File[], entry: string = PAGE): 
     }
   }
   return [...cameFrom.keys()]
-    .filter((target) => FORBIDDEN.some((pattern) => pattern.test(target)))
+    .filter((target) => isForbidden(target))
     .map((target) => ({ path: entry, line: 0, sentence: describeChain(target, cameFrom) }));
+}
+
+/** The only protocol files that the page may load are the wording of claims and measures. */
+function isForbidden(module: string): boolean {
+  if (findProtocol(module) !== null) return !/(?:claim|measure)-words\.ts$/.test(module);
+  return module === 'xstate' || module === 'scenarios/all.ts';
 }
 
 function describeChain(target: string, cameFrom: ReadonlyMap<string, string | null>): string {

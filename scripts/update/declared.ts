@@ -11,14 +11,17 @@ import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { readText, type GeneratedFiles, ROOT } from '../../sim-core/testing/repository.ts';
 import { formatSource } from './files.ts';
+import { getLessonFolder } from '../../sim-core/lesson/folder.ts';
 
 /** Skips the lessons that have no `protocol.ts`. */
 export async function generateDeclarations(lessons: readonly string[]): Promise<GeneratedFiles> {
   const files = new Map<string, string>();
-  for (const id of lessons.filter((one) => readText(`scenarios/${one}/protocol.ts`) !== null)) {
-    const url = pathToFileURL(join(ROOT, 'scenarios', id, 'protocol.ts')).href;
+  for (const id of lessons.filter(
+    (one) => readText(`${getLessonFolder(one)}/protocol.ts`) !== null,
+  )) {
+    const url = pathToFileURL(join(ROOT, getLessonFolder(id), 'protocol.ts')).href;
     const { default: protocol } = (await import(url)) as { readonly default: Protocol };
-    const path = `scenarios/${id}/declared.json`;
+    const path = `${getLessonFolder(id)}/declared.json`;
     files.set(path, await formatSource(path, JSON.stringify(readDeclared(protocol))));
   }
   return files;

@@ -10,6 +10,7 @@ import { watchStory } from '../../sim-core/lesson/story.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { printEvent } from '../../sim-core/trace/words/transcript.ts';
+import { getLessonFolder } from '../../sim-core/lesson/folder.ts';
 
 /**
  * Event lines are truncated, because a payload or a state change can have thousands of characters.
@@ -17,7 +18,7 @@ import { printEvent } from '../../sim-core/trace/words/transcript.ts';
 const MAX_EVENT_LENGTH = 120;
 
 export function goldenPath({ lesson }: Scenario): string {
-  return `scenarios/${lesson.id}/golden.txt`;
+  return `${getLessonFolder(lesson.id)}/golden.txt`;
 }
 
 export function printGolden(scenario: Scenario): string {

@@ -16,17 +16,22 @@ import { findLessons } from './lists.ts';
 import { sampleQuestion } from '../../scenarios/testing/stored/outcomes.ts';
 import { outcomesPath, printOutcomes } from './outcomes.ts';
 import { searchLessons } from './searches.ts';
+import { getLessonFolder } from '../../sim-core/lesson/folder.ts';
+import { SYSTEMS } from '../../scenarios/systems.ts';
 
 /** Mistakes in manifests and lessons, each with its file. */
 export function findMistakes(): string[] {
   return FAMILIES.flatMap((family, index) => {
+    const folder = Object.keys(SYSTEMS)[index];
+    if (family.id !== folder)
+      return [`scenarios/${folder}/family.ts: its id should be “${folder}”.`];
     const misnamed = findLessons(family.id).flatMap((id, position) => {
       const actual = family.lessons[position]?.id;
-      return actual === id ? [] : [`scenarios/${id}/lesson.ts: its id should be “${id}”.`];
+      return actual === id ? [] : [`${getLessonFolder(id)}/lesson.ts: its id should be “${id}”.`];
     });
     const repeated = family.lessons
       .filter(({ title }, at, all) => all.findIndex((other) => other.title === title) < at)
-      .map(({ id }) => `scenarios/${id}/lesson.ts: another lesson has the same title.`);
+      .map(({ id }) => `${getLessonFolder(id)}/lesson.ts: another lesson has the same title.`);
     if (misnamed.length > 0) return misnamed;
     if (repeated.length > 0) return repeated;
     const familyScenarios = SCENARIOS.filter((scenario) => scenario.family === family);

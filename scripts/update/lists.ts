@@ -1,17 +1,13 @@
 /**
- * The generated lists of lessons and families. Bundlers and the CLI import these lists instead of
- * reading folders. A folder in `scenarios` is a family if it has a `family.ts`. A folder in a
- * family is a lesson if it has a `lesson.ts`.
+ * The generated lists of each family's lessons. Bundlers and the CLI import these lists instead of
+ * reading folders. A folder in `scenarios` is a family if it has a `family.ts`. A folder in its
+ * `lessons/` is a lesson if it has a `lesson.ts`.
  */
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import type { Family } from '../../sim-core/lesson/family.ts';
 import {
   findFamilies,
   findLessonFolders,
   readText,
   type GeneratedFiles,
-  ROOT,
 } from '../../sim-core/testing/repository.ts';
 import { formatSource } from './files.ts';
 
@@ -37,8 +33,8 @@ export function findLessons(family: string): string[] {
 }
 
 /**
- * Generates each family's `lessons.ts` and `scenarios.ts`. Skips a family whose `scenarios.ts` is
- * hand-written.
+ * Generates each family's `lessons.ts`, `scenarios.ts` and sweep. Skips a family whose
+ * `scenarios.ts` is hand-written.
  */
 export async function generateLessonLists(): Promise<GeneratedFiles> {
   return formatAll(
@@ -49,40 +45,16 @@ export async function generateLessonLists(): Promise<GeneratedFiles> {
         return [
           [`scenarios/${family}/lessons.ts`, printLessons(names)],
           [`scenarios/${family}/scenarios.ts`, printScenarios(family, names)],
+          [`scenarios/${family}/sweep.slow.test.ts`, SWEEP],
         ];
       }),
   );
-}
-
-/**
- * The three lists of families, and each family's sweep. This imports the manifests, so write the
- * lesson lists first.
- */
-export async function generateFamilyLists(): Promise<GeneratedFiles> {
-  const ids = (await Promise.all(findFamilies().map(loadManifest)))
-    .toSorted((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1))
-    .map(({ id }) => id);
-  return formatAll([
-    ['scenarios/families.ts', printFamilies(ids)],
-    ['scenarios/all.ts', printAllScenarios(ids)],
-    ['scenarios/loaders.ts', printLoaders(ids)],
-    ...ids.map((id) => [`scenarios/${id}/sweep.slow.test.ts`, SWEEP] as const),
-  ]);
 }
 
 async function formatAll(files: readonly (readonly [string, string])[]): Promise<GeneratedFiles> {
   const formatted = new Map<string, string>();
   for (const [path, text] of files) formatted.set(path, await formatSource(path, text));
   return formatted;
-}
-
-async function loadManifest(folder: string): Promise<Family> {
-  const url = pathToFileURL(join(ROOT, 'scenarios', folder, 'family.ts')).href;
-  const { FAMILY } = (await import(url)) as { readonly FAMILY: Family };
-  if (FAMILY.id !== folder) {
-    throw new Error(`scenarios/${folder}/family.ts: its id is “${FAMILY.id}”, not “${folder}”.`);
-  }
-  return FAMILY;
 }
 
 function printLessons(names: readonly string[]): string {
@@ -94,10 +66,12 @@ export const LESSONS = [${names.map((name) => toIdentifier(name, 'Lesson')).join
 
 function printScenarios(family: string, unsorted: readonly string[]): string {
   const names = unsorted.toSorted();
-  const searched = names.filter((name) => readText(`scenarios/${family}/${name}/searched.json`));
+  const searched = names.filter((name) =>
+    readText(`scenarios/${family}/lessons/${name}/searched.json`),
+  );
   const imports = searched.map((name) => {
     const identifier = toIdentifier(name, 'Search');
-    return `import ${identifier} from './${name}/searched.json' with { type: 'json' };\n`;
+    return `import ${identifier} from './lessons/${name}/searched.json' with { type: 'json' };\n`;
   });
   const rows = searched.map((name) => `'${family}/${name}': ${toIdentifier(name, 'Search')}`);
   return `/** The family's scenarios with their stored search results. ${GENERATED}. */
@@ -114,39 +88,10 @@ const ALL = [${names.map((name) => toIdentifier(name, 'Scenario')).join()}];
 export const SCENARIOS = scenariosOf(FAMILY, ALL, SEARCHED);`;
 }
 
-function printFamilies(ids: readonly string[]): string {
-  const identifiers = ids.map((id) => toIdentifier(id, 'Family'));
-  return `/** Every family, in course order. ${GENERATED}. */
-import type { Family } from '../sim-core/lesson/family.ts';
-${printImports(ids, 'FAMILY', 'Family')}
-
-export const FAMILIES: readonly Family[] = [${identifiers.join()}];`;
-}
-
-function printAllScenarios(ids: readonly string[]): string {
-  const spreads = ids.map((id) => `...${toIdentifier(id, 'Scenarios')}`);
-  return `/** Every scenario, loaded at once, for tests and scripts. ${GENERATED}. */
-import type { Scenario } from '../sim-core/lesson/scenario.ts';
-${printImports(ids, 'SCENARIOS', 'Scenarios')}
-
-export const SCENARIOS: readonly Scenario[] = [${spreads.join()}];`;
-}
-
-function printLoaders(ids: readonly string[]): string {
-  return `/** Family loaders, so that a run loads only its own family. ${GENERATED}. */
-
-export const LOADERS = {
-${ids.map((id) => `'${id}': () => import('./${id}/scenarios.ts'),`).join('\n')}
-};`;
-}
-
-/**
- * Prints one import per folder. The file is named after the export: `FAMILY` comes from
- * `family.ts`.
- */
+/** Prints one import per lesson. The file is named after its export, as `scenario.ts` is. */
 function printImports(folders: readonly string[], name: string, suffix: string): string {
   const lines = folders.toSorted().map((folder) => {
-    const path = `./${folder}/${name.toLowerCase()}.ts`;
+    const path = `./lessons/${folder}/${name}.ts`;
     return `import { ${name} as ${toIdentifier(folder, suffix)} } from '${path}';`;
   });
   return lines.join('\n');

@@ -2,9 +2,10 @@
 import type { SampledOutcomes } from '../../sim-core/lesson/question.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { formatSource } from './files.ts';
+import { getLessonFolder } from '../../sim-core/lesson/folder.ts';
 
 export function outcomesPath({ lesson }: Scenario): string {
-  return `scenarios/${lesson.id}/outcomes.json`;
+  return `${getLessonFolder(lesson.id)}/outcomes.json`;
 }
 
 export function printOutcomes(scenario: Scenario, outcomes: SampledOutcomes): Promise<string> {

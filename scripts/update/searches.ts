@@ -6,6 +6,7 @@ import { computeCoverage } from '../../sim-core/run/display/claim-coverage.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { formatSource, writeFiles } from './files.ts';
 import { openSearchPool } from './search-pool.ts';
+import { getLessonFolder } from '../../sim-core/lesson/folder.ts';
 
 /**
  * Model checks the lessons and prints how each safety claim was checked. Returns false if a search
@@ -87,7 +88,7 @@ function reportSearch(scenario: Scenario): Coverage[] {
  * has no file.
  */
 async function writeSearch(lesson: string, searched: SearchedLesson['searched']): Promise<void> {
-  const path = `scenarios/${lesson}/searched.json`;
+  const path = `${getLessonFolder(lesson)}/searched.json`;
   const isEmpty = Object.keys(searched).length === 0;
   const json = JSON.stringify(searched).replace('{', '{\n');
   writeFiles(new Map([[path, isEmpty ? null : await formatSource(path, json)]]));

@@ -8,6 +8,7 @@ import type { Guide } from '../trace/guide.ts';
 import type { FaultModel } from './fault-model.ts';
 import type { Introduction } from './introduction.ts';
 import type { Lesson, ThemeInfo } from './lesson.ts';
+import type { Correction, FormerLesson } from './correction.ts';
 
 export interface Family {
   /** Folder name and prefix of the family's lesson ids: `raft`. */
@@ -16,8 +17,6 @@ export interface Family {
   readonly title: string;
   /** One-sentence description of the system. */
   readonly about: string;
-  /** Sort position among the families, in teaching order. The lowest comes first. */
-  readonly place: number;
   /** Source documents for the protocol rules. Each lesson's source must be one of them. */
   readonly documents: readonly string[];
   /** Lessons in teaching order. */
@@ -26,10 +25,13 @@ export interface Family {
   readonly introductions?: readonly Introduction[];
   /** Themes specific to this family. Shared themes are in `scenarios/themes.ts`. */
   readonly themes?: readonly ThemeInfo[];
-  /** Folders of `sim-core/protocols` whose source files are shown to the user. */
+  /** Folders of `scenarios/` whose rules are shown to the user: `raft/protocol`, `shared/redis`. */
   readonly protocols: readonly string[];
   /** What the fixed and correct variants assume, unless their lesson has its own model. */
   readonly faultModel?: FaultModel;
+  /** The corrections that changed its released runs or verdicts, the oldest first. */
+  readonly corrections?: readonly Correction[];
+  readonly formerLessons?: readonly FormerLesson[];
   /** Display names and hints for presenting the family's runs. */
   readonly guide: Guide;
   /**

@@ -76,11 +76,3 @@ export function omitFaultModel<Owner extends { readonly faultModel?: FaultModel 
 
 /** The source of an assumption that Lightcone's model needs, and the real system does not. */
 export const OURS = 'Lightcone';
-
-export const TCP_NEVER_DUPLICATES: Assumption = {
-  sentence: 'The protocol runs over TCP, which never delivers a message twice.',
-  source: 'RFC 9293, section 3.4',
-  neededFor: 'safety',
-  faults: ['duplication'],
-  lesson: 'rpc/executed-twice',
-};

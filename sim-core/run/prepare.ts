@@ -52,7 +52,7 @@ export function prepareRun(
   const cluster = buildCluster(scenario.value, spec.value);
   const script = checkScript(cluster.script, cluster.nodes);
   if (!script.ok) return script;
-  const skipped = findStaleEdits(spec.value, cluster);
+  const skipped = findStaleEdits(scenario.value, spec.value, cluster);
   const remaining = spec.value.interventions.filter((one) => {
     return !skipped.some(({ intervention }) => intervention === one);
   });

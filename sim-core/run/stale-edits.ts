@@ -3,11 +3,10 @@
  * that the link still opens. Edits that the old release would also have rejected remain errors.
  */
 import { findInvalidEdit, type RunNodes } from './check-script.ts';
-import { CLUSTER_CORRECTIONS } from '../lesson/corrections/clusters.ts';
-import { filterCorrections } from '../lesson/corrections/releases.ts';
-import type { Cluster } from '../lesson/scenario.ts';
+import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { describeIntervention } from '../lesson/words/describe-fault.ts';
+import { findCorrections } from '../lesson/releases.ts';
 
 export interface SkippedEdit {
   readonly intervention: Intervention;
@@ -15,12 +14,16 @@ export interface SkippedEdit {
   readonly sentence: string;
 }
 
-export function findStaleEdits(spec: RunSpec, cluster: Cluster): readonly SkippedEdit[] {
+export function findStaleEdits(
+  scenario: Scenario,
+  spec: RunSpec,
+  cluster: Cluster,
+): readonly SkippedEdit[] {
   // Runs with an end of their own, such as live ones, are newer than these corrections.
   if (spec.ends !== undefined) return [];
   const { nodes, script } = cluster;
   let invalid = findInvalidEdit(spec.interventions, nodes, script);
-  if (invalid === null || !wasValid(spec, cluster)) return [];
+  if (invalid === null || !wasValid(scenario, spec, cluster)) return [];
   const skipped: SkippedEdit[] = [];
   let rest = spec.interventions;
   while (invalid?.intervention) {
@@ -35,8 +38,8 @@ export function findStaleEdits(spec: RunSpec, cluster: Cluster): readonly Skippe
 }
 
 /** Checks the edits against the lesson as it was before its corrections. */
-function wasValid(spec: RunSpec, { nodes, script }: Cluster): boolean {
-  const corrections = filterCorrections(CLUSTER_CORRECTIONS, spec);
+function wasValid(scenario: Scenario, spec: RunSpec, { nodes, script }: Cluster): boolean {
+  const corrections = findCorrections(scenario, spec);
   const removed = corrections.flatMap(({ removedParts = [] }) => removedParts);
   const formerNodes: RunNodes = nodes.map(({ name, parts }) => {
     return { name, parts: [...parts, ...removed.filter(({ node }) => node === name)] };

@@ -10,6 +10,7 @@ import type { Goal, Lesson, OutcomeTable, Parameter, Variant } from '../lesson/l
 import { buildCluster } from './run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { MAX_TEXT_LENGTH, validateText } from '../spec/typed-text.ts';
+import { getLessonFolder } from '../lesson/folder.ts';
 
 /** @param others previously loaded families; lesson ids must be unique across all of them */
 export function validateFamily(
@@ -74,7 +75,7 @@ function validateLesson(lesson: Lesson, { documents }: Family): readonly string[
     ...(lesson.outcomes ? validateOutcomeTable(lesson.outcomes, lesson) : []),
     ...(known ? [] : [`the source “${source.document}” is not one of the family’s documents`]),
   ];
-  return mistakes.map((mistake) => `scenarios/${id}/lesson.ts: ${mistake}`);
+  return mistakes.map((mistake) => `${getLessonFolder(id)}/lesson.ts: ${mistake}`);
 }
 
 function validateVariant({ id, expect, story }: Variant, lesson: Lesson): readonly string[] {

@@ -19,10 +19,11 @@ export function findFamilies(): string[] {
 
 /** Returns the names of a family's lesson folders, in alphabetical order. */
 export function findLessonFolders(family: string): string[] {
-  return findFolders(`scenarios/${family}`, 'lesson.ts');
+  return findFolders(`scenarios/${family}/lessons`, 'lesson.ts');
 }
 
 function findFolders(parent: string, file: string): string[] {
+  if (!existsSync(join(ROOT, parent))) return [];
   const names = readdirSync(join(ROOT, parent)).toSorted();
   return names.filter((name) => existsSync(join(ROOT, parent, name, file)));
 }

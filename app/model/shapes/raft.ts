@@ -2,7 +2,7 @@
  * The state of a Raft server. The names are those of Figure 2 of the Raft paper, so recordings and
  * other log-based protocols have some of these fields too.
  */
-import type { LogEntry, RaftServer } from '../../../scenarios/shared/shown-data.ts';
+import type { LogEntry, RaftServer } from '../../../scenarios/raft/protocol/shown-data.ts';
 import type { Shape, Shaped } from './shape.ts';
 
 export const SERVER = {

@@ -5,7 +5,7 @@
  */
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { BatchMessage, MaroMessage } from '../../../scenarios/shared/shown-data.ts';
+import type { BatchMessage, MaroMessage } from '../../../scenarios/proxy/protocol/shown-data.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { read, type Shape } from '../shapes/shape.ts';
 

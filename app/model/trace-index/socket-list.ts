@@ -1,5 +1,5 @@
 /** The sockets of a run. They are recognised by their context fields. */
-import type { ZmqSocket } from '../../../scenarios/shared/shown-data.ts';
+import type { ZmqSocket } from '../../../scenarios/shared/zeromq/shown-data.ts';
 import { parseSlotName } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';

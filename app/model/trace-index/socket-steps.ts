@@ -1,7 +1,7 @@
 /** Queue history. Finds the steps that changed the queues between sockets. */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { ZmqSocket } from '../../../scenarios/shared/shown-data.ts';
+import type { ZmqSocket } from '../../../scenarios/shared/zeromq/shown-data.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { read, type Shape } from '../shapes/shape.ts';
 import { getFieldChanges } from './field-steps.ts';

@@ -8,7 +8,7 @@
  */
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { ZmqMessage, ZmqSocket } from '../../../scenarios/shared/shown-data.ts';
+import type { ZmqMessage, ZmqSocket } from '../../../scenarios/shared/zeromq/shown-data.ts';
 import { read, type Shape, type Shaped } from '../shapes/shape.ts';
 import { getDrops, type Drop } from './drops.ts';
 import { getSockets, type Socket } from './socket-list.ts';

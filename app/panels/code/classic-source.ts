@@ -3,13 +3,13 @@ import { toAlgorithmSource } from '../../../sim-core/lesson/classic-source.ts';
 import { load } from '../../ui/page/loads.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 
-const FILES = import.meta.glob<string>('/scenarios/classics/*/protocol.ts', {
+const FILES = import.meta.glob<string>('/scenarios/classics/lessons/*/protocol.ts', {
   query: '?raw',
   import: 'default',
 });
 
 const LOADERS = new Map(
-  Object.entries(FILES).map(([path, fetch]) => [path.split('/').slice(2, 4).join('/'), fetch]),
+  Object.entries(FILES).map(([path, fetch]) => [`classics/${path.split('/').at(-2)}`, fetch]),
 );
 
 const cache = new Map<string, Promise<string>>();

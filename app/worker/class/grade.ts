@@ -2,9 +2,8 @@
 import { gradeClass } from '../../../grading/class/grade-class.ts';
 import type { FrontEnd, GradingLibrary } from '../../../grading/class/request.ts';
 import { describeUnreadable } from '../../../grading/downloads/warnings.ts';
-import { CATALOGUE } from '../../../scenarios/catalogue.ts';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
-import { loadScenariosFor } from '../../../scenarios/load.ts';
+import { loadLessons, loadScenariosFor } from '../../../scenarios/load.ts';
 import { quoteArgument } from '../../../sim-core/base/text/shell.ts';
 import { packCode } from '../../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
@@ -12,8 +11,7 @@ import { gradeInWorkers } from '../grade-in-workers.ts';
 import { listItems } from './list-items.ts';
 import type { ClassResponse, GradeRequest } from './messages.ts';
 
-const LIBRARY: GradingLibrary = {
-  lessons: CATALOGUE,
+const LIBRARY: Omit<GradingLibrary, 'lessons'> = {
   challenges: CHALLENGES,
   load: loadScenariosFor,
   grade: async (attempt) =>
@@ -32,7 +30,7 @@ export async function grade(
   signal: AbortSignal,
 ): Promise<ClassResponse> {
   const graded = await gradeClass(listItems(files), subject, {
-    library: LIBRARY,
+    library: { ...LIBRARY, lessons: await loadLessons() },
     gradeAll: gradeInWorkers(workers, signal, known),
     level,
     signal,

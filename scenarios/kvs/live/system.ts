@@ -2,7 +2,8 @@
 import { ERRNO } from '../../../sim-core/base/errno.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Claim } from '../../../sim-core/checkers/claims/claim.ts';
-import { TCP_NEVER_DUPLICATES, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
+import { type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../../shared/tcp-assumption.ts';
 import type { Command } from '../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../protocol/flux/index.ts';
 import { consoleContract } from '../protocol/claims/claims.ts';

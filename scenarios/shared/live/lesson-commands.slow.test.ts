@@ -5,6 +5,7 @@ import { loadSource } from '../../../sim-core/testing/authoring/user-protocol.ts
 import { loadCommanded, ODD_WORDS } from '../../testing/commanded.ts';
 import { runDiagnosed } from '../../testing/diagnosed-run.ts';
 import { Session } from './testing/session.ts';
+import { getLessonFolder } from '../../../sim-core/lesson/folder.ts';
 
 /** Long enough for a script, or for a few commands, in milliseconds. */
 const WAIT = 2000;
@@ -46,7 +47,7 @@ describe.each([
 
   it('does not call a proposer without a request stuck', () => {
     const source = readText(
-      name.endsWith('.ts') ? `examples/${name}` : `scenarios/${name}/protocol.ts`,
+      name.endsWith('.ts') ? `examples/${name}` : `${getLessonFolder(name)}/protocol.ts`,
     );
     const edited = source.replace('sim.always(', "sim.atEnd('never', () => false); $&");
     const session = new Session(loadSource(edited).scenario, { variant });

@@ -6,7 +6,7 @@ import { firstBreach, type EventCheck } from '../../../sim-core/checkers/claims/
 import { onOperationEnd } from '../../../sim-core/checkers/progress/eventually.ts';
 import type { Fact } from '../../../sim-core/kernel/parts/facts.ts';
 import { defineNode, type Part } from '../../../sim-core/kernel/parts/part.ts';
-import { TCP_NEVER_DUPLICATES } from '../../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../../shared/tcp-assumption.ts';
 import { consoleProgram } from '../../shared/program/console.ts';
 import * as words from '../protocol/claims/words/claim-words.ts';
 import * as claims from '../protocol/claims/claims.ts';

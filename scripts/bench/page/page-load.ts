@@ -24,7 +24,7 @@ const EMPTY_HTML = '<!doctype html><title>Empty</title><body data-idle></body>';
 export async function* benchPageLoad(browser: Browser): AsyncIterable<Figures> {
   yield await benchPage(browser, ROOT, 'app');
   yield await withSourceCopy(async (root) => {
-    await addCopies(root);
+    addCopies(root);
     return benchPage(browser, root, `app.with${COPIES}More`);
   });
 }

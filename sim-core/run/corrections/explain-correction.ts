@@ -9,8 +9,6 @@ import { formatList } from '../../base/text/format.ts';
 import { isExercised } from '../../checkers/claims/claim.ts';
 import { createMatcher } from '../../kernel/events/pattern.ts';
 import { ENGINE_FORMAT } from '../../base/engine-format.ts';
-import { findCorrections, VERDICT_CORRECTIONS, type Correction } from '../../lesson/corrections.ts';
-import { RELEASES } from '../../lesson/corrections/releases.ts';
 import { writeRunLink, type LinkView, type ParsedLink } from '../../spec/link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
 import { prepareRun, type PreparedRun } from '../prepare.ts';
@@ -18,6 +16,8 @@ import { run, runCluster, type RunResult } from '../run.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import { withoutEdits, type RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../spec/steps.ts';
+import type { Correction } from '../../lesson/correction.ts';
+import { findCorrections, findFormerLesson, RELEASES } from '../../lesson/releases.ts';
 
 export interface CorrectionReport {
   /** Says that the lesson was corrected, then lists the causes. */
@@ -39,6 +39,22 @@ interface SeedOffer {
   readonly claim: string;
   readonly link: string;
 }
+
+/** These apply to every lesson, wherever a verdict has the code. */
+const VERDICT_CORRECTIONS: readonly (Correction & { readonly code: string })[] = [
+  {
+    after: '0.2.0',
+    lessons: [],
+    code: 'ended-early',
+    sentence: 'A claim is now unknown, not violated, if the run ends too soon after a fault.',
+  },
+  {
+    after: '0.3.0',
+    lessons: [],
+    code: 'node-absent',
+    sentence: 'A claim no longer expects progress from a node that stays paused or cut off.',
+  },
+];
 
 /** Returns null if no correction explains anything about the link. */
 export function explainCorrection(
@@ -92,7 +108,9 @@ interface Causes extends Pick<CorrectionReport, 'claims'> {
 /** Finds the corrections that explain a link's run, without the search for a seed. */
 export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | null {
   const { scenario, spec, skipped } = prepared;
-  const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
+  const candidates = findCorrections(scenario, spec).filter((one) =>
+    mayPredate(link, prepared, one),
+  );
   const general = VERDICT_CORRECTIONS.filter(
     (one) => spec.interventions.length > 0 && mayPredate(link, prepared, one),
   );
@@ -139,7 +157,7 @@ function selectClaimCorrections(
  */
 function mayPredate(
   link: ParsedLink,
-  { spec, skipped }: PreparedRun,
+  { scenario, spec, skipped }: PreparedRun,
   { after }: Correction,
 ): boolean {
   if ((link.format ?? ENGINE_FORMAT) !== ENGINE_FORMAT) return false;
@@ -148,7 +166,7 @@ function mayPredate(
   if (release?.lacksSteps && findSteps(spec)) return false;
   if (link.fingerprint !== undefined || skipped.length > 0) return true;
   const isQuestion = link.view.ask === true || link.view.stage !== undefined;
-  return release?.seeds[spec.scenario] === spec.seed && !isQuestion;
+  return findFormerLesson(scenario, after)?.seed === spec.seed && !isQuestion;
 }
 
 /** Executes the run and keeps the corrections whose events occur in it. */
@@ -191,11 +209,11 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: PreparedRun):
       return { parameters: Object.fromEntries(without(name)) };
     }),
   ];
-  const corrections = findCorrections(spec);
+  const corrections = findCorrections(scenario, spec);
   return changes.some((change) => {
     // Skip a nearby spec unless all of these corrections apply to it too. Otherwise its run may
     // still equal the link's old run.
-    const others = findCorrections({ ...spec, ...change });
+    const others = findCorrections(scenario, { ...spec, ...change });
     if (!corrections.every((one) => others.includes(one))) return false;
     const other = prepareRun([scenario], { ...spec, ...change });
     if (!other.ok) return false;

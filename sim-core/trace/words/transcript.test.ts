@@ -15,7 +15,7 @@ it.each([
   ['the main events', 'gossip.txt', {}],
   ['every event', 'gossip-all.txt', { all: true }],
 ])('a transcript lists %s, one per line', async (_, file, options) => {
-  await expect(transcript(eventful(), options)).toMatchFileSnapshot(`testdata/${file}`);
+  await expect(transcript(eventful(), options)).toMatchFileSnapshot(`../testdata/${file}`);
 });
 
 it('has a line for every kind of event', async () => {

@@ -4,7 +4,7 @@
  */
 import { FIELD_SEPARATOR } from '../../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { RaftServer } from '../../../../scenarios/shared/shown-data.ts';
+import type { RaftServer } from '../../../../scenarios/raft/protocol/shown-data.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getPartFields, read, type Shape } from '../../shapes/shape.ts';
 import { findLogPart } from './log-parts.ts';

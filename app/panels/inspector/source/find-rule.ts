@@ -10,7 +10,7 @@ import type {
 } from '../../../../sim-core/run/display/inspect-machines.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 
-/** File contents by path, relative to the protocols folder. */
+/** File contents by path, relative to `scenarios/`. */
 export type Files = ReadonlyMap<string, string>;
 
 export interface RuleText {

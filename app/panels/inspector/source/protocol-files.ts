@@ -9,7 +9,8 @@ import { memoize } from '../../../ui/page/memoize.ts';
 
 const texts = import.meta.glob<string>(
   [
-    '../../../../sim-core/protocols/**/*.ts',
+    '../../../../scenarios/*/protocol/**/*.ts',
+    '../../../../scenarios/shared/{program,redis,zeromq}/**/*.ts',
     '!**/*.test.ts',
     '!**/testing/**',
     '!**/*claims.ts',
@@ -17,22 +18,25 @@ const texts = import.meta.glob<string>(
     '!**/messages.ts',
     '!**/index.ts',
     '!**/shown-data.ts',
+    '!**/words.ts',
   ],
   { query: '?raw', import: 'default' },
 );
 
-/** File contents by path below `sim-core/protocols`, such as `scenarios/raft/protocol/nodes/rules.ts`. */
+/** File contents by path below `scenarios/`, such as `raft/protocol/nodes/rules.ts`. */
 export type ProtocolFiles = ReadonlyMap<string, string>;
 
 const cache = new Map<string, Promise<ProtocolFiles>>();
 
-/** @param protocols names of their folders */
+/** @param protocols their folders below `scenarios/` */
 export function loadProtocolFiles(protocols: readonly string[]): Promise<ProtocolFiles> {
   return memoize(cache, protocols.join(), async () => {
     const files = Object.entries(texts).map(([path, fetch]) => {
-      return { file: path.split('sim-core/protocols/')[1] ?? path, fetch };
+      return { file: path.split('/scenarios/')[1] ?? path, fetch };
     });
-    const wanted = files.filter(({ file }) => protocols.includes(file.split('/')[0] ?? ''));
+    const wanted = files.filter(({ file }) =>
+      protocols.some((folder) => file.startsWith(`${folder}/`)),
+    );
     return new Map(
       await Promise.all(wanted.map(async ({ file, fetch }) => [file, await fetch()] as const)),
     );

@@ -1,5 +1,6 @@
 /** The state of a store, an RPC server or any other node, as one line for each value. */
-import type { RpcServer, ZmqSocket } from '../../../../scenarios/shared/shown-data.ts';
+import type { ZmqSocket } from '../../../../scenarios/shared/zeromq/shown-data.ts';
+import type { RpcServer } from '../../../../scenarios/rpc/protocol/shown-data.ts';
 import type { Moment, NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { read, type Shape } from '../../../model/shapes/shape.ts';

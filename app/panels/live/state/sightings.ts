@@ -3,7 +3,7 @@
  * notification was sent, so this file also needs the client's own facts or state.
  */
 import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
-import type { ClientWatches } from '../../../../scenarios/shared/shown-data.ts';
+import type { ClientWatches } from '../../../../scenarios/kvs/protocol/shown-data.ts';
 import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { Shape } from '../../../model/shapes/shape.ts';

@@ -1,6 +1,6 @@
 /** The state of one node (rank) of Flux's key-value store, and its tree objects. */
 import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';
-import type { Kvs, TreeObj } from '../../../../scenarios/shared/shown-data.ts';
+import type { Kvs, TreeObj } from '../../../../scenarios/kvs/protocol/shown-data.ts';
 import type { Shape } from '../../../model/shapes/shape.ts';
 import { readPart } from '../shared/store-step.ts';
 

@@ -3,7 +3,7 @@ import { errorName } from '../../../../sim-core/base/errno.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { FluxResponse, Watcher } from '../../../../scenarios/shared/shown-data.ts';
+import type { FluxResponse, Watcher } from '../../../../scenarios/kvs/protocol/shown-data.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { read, type Shape } from '../../../model/shapes/shape.ts';
 

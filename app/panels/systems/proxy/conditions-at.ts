@@ -14,7 +14,7 @@ import {
 } from '../../../../scenarios/proxy/conditions/register-table.ts';
 import { formatEvent } from '../../../../scenarios/proxy/conditions/parse-event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { RegisterTable } from '../../../../scenarios/shared/shown-data.ts';
+import type { RegisterTable } from '../../../../scenarios/proxy/protocol/shown-data.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';

@@ -1,7 +1,8 @@
 /** The state of MARO's register table. The panel runs the table's own rules on it. */
 import { DEFAULT_RULES } from '../../../../scenarios/proxy/conditions/register-table.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { PushCall, RegisterTable } from '../../../../scenarios/shared/shown-data.ts';
+import type { PushCall } from '../../../../scenarios/proxy/protocol/shown-data.ts';
+import type { RegisterTable } from '../../../../scenarios/proxy/protocol/shown-data.ts';
 import { read, type Shape, type Shaped } from '../../../model/shapes/shape.ts';
 
 export const PUSH = {

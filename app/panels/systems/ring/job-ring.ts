@@ -7,7 +7,11 @@
  */
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { Master, Member, RepairedMaster } from '../../../../scenarios/shared/shown-data.ts';
+import type {
+  Master,
+  Member,
+  RepairedMaster,
+} from '../../../../scenarios/ring/protocol/shown-data.ts';
 import { getExecutions } from '../../../model/trace-index/executions.ts';
 import { getFieldChanges } from '../../../model/trace-index/field-steps.ts';
 import type { DataFields } from '../../../model/text/format-data.ts';

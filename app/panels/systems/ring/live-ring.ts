@@ -2,7 +2,7 @@
  * The jobs and lists of a live ring. Its trace has only the recent past, so they are read from the
  * record's state and from each member's history of jobs. Both survive a crash.
  */
-import type { RepairedMember, RingRecord } from '../../../../scenarios/shared/shown-data.ts';
+import type { RepairedMember, RingRecord } from '../../../../scenarios/ring/protocol/shown-data.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import { getPartFields, read, type Shape } from '../../../model/shapes/shape.ts';
 

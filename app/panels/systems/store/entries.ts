@@ -8,7 +8,7 @@ import { canonical, type Json } from '../../../../sim-core/base/json.ts';
 import { compareNames } from '../../../../sim-core/base/names.ts';
 import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { Shard } from '../../../../scenarios/shared/shown-data.ts';
+import type { Shard } from '../../../../scenarios/store/protocol/shown-data.ts';
 import { commitsUpTo, type CommitFact } from '../../../model/trace-index/store-facts.ts';
 import { read, type Shape } from '../../../model/shapes/shape.ts';
 import { readPart, type StoreNode, type StoreStep } from '../shared/store-step.ts';

@@ -5,7 +5,7 @@
 import { hashToId, type Arc } from '../../../../scenarios/shared/circle.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { StoreRing } from '../../../../scenarios/shared/shown-data.ts';
+import type { StoreRing } from '../../../../scenarios/store/protocol/shown-data.ts';
 import { formatState } from '../../../model/trace-index/changes.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getRange, type EntryRow } from './entries.ts';

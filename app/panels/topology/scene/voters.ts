@@ -1,6 +1,6 @@
 /** Voters, as the nodes' states name them: a candidate's votes, and the count on each side. */
 import { count } from '../../../../sim-core/base/text/format.ts';
-import type { RaftServer } from '../../../../scenarios/shared/shown-data.ts';
+import type { RaftServer } from '../../../../scenarios/raft/protocol/shown-data.ts';
 import type { Moment, NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';

@@ -3,11 +3,8 @@ import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { findEarlyEvent, selectEvents } from '../../../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../../../sim-core/lesson/evidence/faulty-run.ts';
 import { selectNodes } from '../../../../sim-core/lesson/evidence/quorum.ts';
-import {
-  OURS,
-  TCP_NEVER_DUPLICATES,
-  type FaultModel,
-} from '../../../../sim-core/lesson/fault-model.ts';
+import { OURS, type FaultModel } from '../../../../sim-core/lesson/fault-model.ts';
+import { TCP_NEVER_DUPLICATES } from '../../../shared/tcp-assumption.ts';
 import { prose } from '../../../shared/vocabulary.ts';
 
 const SOURCE = 'MIT 6.824 (2013), Lab 2';

@@ -1,6 +1,6 @@
 /**
  * Pirate patterns from chapter 4 of the ZeroMQ guide: a queue with a list of ready workers, and the
- * workers. The clients come from `protocols/rpc`, and connect to the queue's `frontend`.
+ * workers. The clients come from the parent folder, and connect to the queue's `frontend`.
  */
 import { exactly } from '../../../../sim-core/base/random/integers.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';

@@ -86,7 +86,6 @@ export function createFamily(lesson: Lesson, built: readonly BuiltVariant[]): Fa
     id: 'playground',
     title: 'Playground',
     about,
-    place: 0,
     documents: [],
     lessons: [lesson],
     protocols: [],

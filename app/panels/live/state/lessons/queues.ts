@@ -5,11 +5,9 @@ import {
   computeNeed,
   countQueued,
 } from '../../../../../scenarios/proxy/conditions/register-table.ts';
-import type {
-  MaroProxy,
-  RpcServer,
-  ZmqSocket,
-} from '../../../../../scenarios/shared/shown-data.ts';
+import type { ZmqSocket } from '../../../../../scenarios/shared/zeromq/shown-data.ts';
+import type { RpcServer } from '../../../../../scenarios/rpc/protocol/shown-data.ts';
+import type { MaroProxy } from '../../../../../scenarios/proxy/protocol/shown-data.ts';
 import { MAX_HISTORY } from '../../../../../sim-core/run/live/standing.ts';
 import { read, type Shape } from '../../../../model/shapes/shape.ts';
 import { getDrops } from '../../../../model/trace-index/drops.ts';

@@ -1,12 +1,8 @@
 /** The contents of the store, Flux's KVS, Redis and PostgreSQL, and of FlowKit's pools. */
-import type {
-  FluxBroker,
-  Postgres,
-  RedisServer,
-  Shard,
-  StoreRing,
-  Watcher,
-} from '../../../../../scenarios/shared/shown-data.ts';
+import type { Shard, StoreRing } from '../../../../../scenarios/store/protocol/shown-data.ts';
+import type { RedisServer } from '../../../../../scenarios/shared/redis/shown-data.ts';
+import type { Postgres } from '../../../../../scenarios/queries/protocol/shown-data.ts';
+import type { FluxBroker, Watcher } from '../../../../../scenarios/kvs/protocol/shown-data.ts';
 import type { StatesTableSpec } from '../../../../../sim-core/trace/guide.ts';
 import { read, type Shape } from '../../../../model/shapes/shape.ts';
 import { readSlots } from '../../../systems/queries/states-at.ts';

@@ -1,13 +1,14 @@
-/** Corrections to the query and lock lessons after release 0.2.0. */
-import type { Correction } from './correction.ts';
-
-const after = '0.2.0';
+/** Corrections to FlowKit, which changed released runs or their verdicts. */
+import type { Correction } from '../../sim-core/lesson/correction.ts';
 
 const inQueries = (names: string) => names.split(' ').map((name) => `queries/${name}`);
 
 const OVER_HTTP = inQueries('run-poll-get error-is-for-ever lost-request');
+
 const WITH_SUBMISSIONS = inQueries('lock-too-late check-then-wait');
+
 const WITH_DEADLOCKS = inQueries('pool-deadlock cleared-while-read connections-run-out');
+
 const QUERIES = [
   ...OVER_HTTP,
   ...WITH_SUBMISSIONS,
@@ -16,86 +17,21 @@ const QUERIES = [
   ...inQueries('cancel-and-rerun dead-owner redis-lost'),
 ];
 
-export const QUERIES_CORRECTIONS: readonly Correction[] = [
+export const CORRECTIONS: readonly Correction[] = [
   {
-    after,
-    lessons: ['proxy/discovery', 'proxy/slow-joiner', 'proxy/rejoin', 'proxy/dead-peer'],
-    events: [{ kind: 'lose', node: 'redis', after: { kind: 'restart' } }],
-    sentence: 'A restarted process now sends its first Redis command once it is connected.',
-  },
-  {
-    after,
-    lessons: ['locks/lease', 'queries/dead-owner'],
+    after: '0.2.0',
+    lessons: ['queries/dead-owner'],
     events: [{ kind: 'clock', node: 'Redis' }],
     sentence: 'A key now expires even if Redis’s clock was set back to before the run’s start.',
   },
   {
-    after,
-    lessons: ['locks/lease'],
-    events: [{ kind: 'resume' }],
-    sentence: 'The first lock holder now resumes within 500 ms, even if another pause came first.',
-  },
-  {
-    after,
-    lessons: ['locks/lease'],
-    events: [{ kind: 'restart', node: 'file' }],
-    sentence: 'The file now keeps its count and its highest token when it restarts.',
-  },
-  {
-    after,
-    lessons: ['locks/lease'],
-    events: [
-      { kind: 'linkUp' },
-      { kind: 'duplicate' },
-      { kind: 'restart' },
-      { kind: 'linkDown', peer: 'Redis' },
-    ],
-    sentence:
-      'A process now repeats its request after a broken connection, and ignores older replies.',
-  },
-  {
-    after,
-    lessons: ['locks/lease'],
-    variants: ['no-lease'],
-    events: [
-      { kind: 'crash', nth: 2 },
-      { kind: 'crash', node: 'Redis' },
-      { kind: 'crash', node: 'file' },
-      { kind: 'restart' },
-      { kind: 'partition' },
-      { kind: 'pause' },
-      { kind: 'delay' },
-      { kind: 'linkUp' },
-    ],
-    claims: ['dead-owner-blocks'],
-    sentence: 'A wait now counts against a crashed owner only while Redis has that owner’s key.',
-  },
-  {
-    after,
-    lessons: [
-      'locks/reentrant',
-      'locks/readers-writer',
-      'locks/double-promote',
-      'locks/lock-order',
-    ],
-    events: [{ kind: 'restart' }],
-    claims: [
-      'waits-for-itself',
-      'others-wait-for-ever',
-      'deadlock',
-      'writer-starves',
-      'reader-starves',
-    ],
-    sentence: 'The claims no longer count locks that a process held before its restart.',
-  },
-  {
-    after,
+    after: '0.2.0',
     lessons: QUERIES,
     events: [{ kind: 'restart', node: 'FlowDB' }],
     sentence: 'FlowDB now keeps its committed tables and rows when it restarts.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: QUERIES,
     events: [
       { kind: 'linkDown', peer: 'Redis' },
@@ -107,7 +43,7 @@ export const QUERIES_CORRECTIONS: readonly Correction[] = [
       'A broken connection to Redis or FlowDB now gives an error, and ends the open transaction.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: OVER_HTTP,
     events: [
       { kind: 'linkDown', node: 'C' },
@@ -120,7 +56,7 @@ export const QUERIES_CORRECTIONS: readonly Correction[] = [
       'An HTTP request now fails if its connection breaks, and takes only its own response.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['queries/cancel-and-rerun'],
     variants: ['numbered'],
     events: [
@@ -130,49 +66,49 @@ export const QUERIES_CORRECTIONS: readonly Correction[] = [
     sentence: 'Redis now rejects a cancelled run’s report while the query is being reset.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['queries/dead-owner'],
     variants: ['lease'],
     events: [{ kind: 'send', node: 'Redis', data: { value: 'queued' } }],
     sentence: 'A waiting user now starts a query that stays queued.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: WITH_SUBMISSIONS,
     events: [{ kind: 'linkDown' }],
     claims: ['returned-without-result'],
     sentence: 'A submission that fails no longer counts as a submission.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: WITH_DEADLOCKS,
     events: [{ kind: 'restart' }, { kind: 'linkDown', peer: 'FlowDB' }],
     claims: ['deadlock'],
     sentence: 'Locks and waits that a fault has ended no longer count as a deadlock.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: inQueries('run-poll-get ask-the-database'),
     events: [{ kind: 'restart' }],
     claims: ['two-jobs', 'another-asks'],
     sentence: 'A job or a user that starts again after a restart is no longer counted twice.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: inQueries('half-built-machine redis-lost'),
     events: [{ kind: 'restart', node: 'FlowDB' }],
     claims: ['two-owners'],
     sentence: 'A transaction that FlowDB lost in a crash no longer counts as an owner.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['queries/cancel-and-rerun'],
     events: [{ kind: 'lose' }, { kind: 'crash' }],
     claims: ['failed-though-there'],
     sentence: 'A result that was rolled back no longer counts as existing.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['queries/error-is-for-ever'],
     events: [
       { kind: 'crash' },

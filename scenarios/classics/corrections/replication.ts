@@ -1,10 +1,16 @@
 /** Corrections to the classics about replication after release 0.2.0. */
-import type { Pattern } from '../../kernel/events/pattern.ts';
-import type { Correction } from './correction.ts';
+import type { Correction } from '../../../sim-core/lesson/correction.ts';
+import type { Pattern } from '../../../sim-core/kernel/events/pattern.ts';
 
-const after = '0.2.0';
 const CRASH: Pattern = { kind: 'crash' };
+
+const OVERTAKEN_QUESTIONS = ['Bob', 'Carol', 'sequencer'].map((node): Pattern => {
+  const arrival = { kind: 'deliver', node, peer: 'Alice' } as const;
+  return { ...arrival, data: { text: 'Q1' }, after: { ...arrival, data: { text: 'Q2' } } };
+});
+
 const LOSS: Pattern = { kind: 'lose' };
+
 const DUPLICATE: Pattern = { kind: 'duplicate' };
 
 /** A message carries the number of its sender's marks, so a new mark changes later messages. */
@@ -13,20 +19,15 @@ const PAYMENTS_AFTER_A_REPORT = ['B1', 'B2', 'B3', 'B4', 'B5'].map((node): Patte
   return { kind: 'send', node, after: report };
 });
 
-const OVERTAKEN_QUESTIONS = ['Bob', 'Carol', 'sequencer'].map((node): Pattern => {
-  const arrival = { kind: 'deliver', node, peer: 'Alice' } as const;
-  return { ...arrival, data: { text: 'Q1' }, after: { ...arrival, data: { text: 'Q2' } } };
-});
-
 export const REPLICATION_CORRECTIONS: readonly Correction[] = [
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/chain-replication'],
     variants: ['read-at-the-tail', 'craq'],
     sentence: 'A client now retries after a timeout, and the master then removes silent servers.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/chain-replication'],
     events: [{ kind: 'crash', nth: 2 }],
     claims: ['all-writes-return', 'all-reads-return', 'a-history-is-a-prefix-of-the-one-before'],
@@ -35,13 +36,13 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
       'does not start again, and its completed operations still count.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/primary-backup'],
     variants: ['forward-everything'],
     sentence: 'A client that gets no reply now asks the view service for another view change.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/primary-backup'],
     events: [CRASH],
     claims: ['acknowledged-writes-survive', 'both-clients-finish'],
@@ -50,7 +51,7 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
       ' A client that crashes does not start again, and its completed operations still count.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/primary-backup'],
     events: [
       LOSS,
@@ -62,18 +63,18 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
       ' a state transfer only once.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/crdts'],
     sentence: 'A device now keeps its cart on disk, and resends it until it is acknowledged.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/gossip'],
     variants: ['push-pull-with-tombstones'],
     sentence: 'A replica now keeps its tombstone on disk, and calls for as long as it has x.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/gossip'],
     events: [CRASH],
     claims: ['a-deleted-entry-stays-deleted', 'every-round-runs'],
@@ -82,7 +83,7 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
       'that is down.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/causal-broadcast'],
     variants: ['deliver-on-arrival', 'sequencer-without-fifo-links'],
     events: OVERTAKEN_QUESTIONS,
@@ -90,7 +91,7 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
     sentence: 'Causal order implies FIFO order, so its claim now also requires Q1 before Q2.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/causal-broadcast'],
     events: [CRASH, LOSS, DUPLICATE, { kind: 'pause' }, { kind: 'clog' }],
     claims: [
@@ -104,7 +105,7 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
       'delivered, but not total order, and the claims remember a crashed user’s screen.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/consistency-models'],
     events: [CRASH],
     claims: ['every-process-finishes', 'a-majority-finishes'],
@@ -113,7 +114,7 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
       ' stays finished after a crash.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/snapshot'],
     events: PAYMENTS_AFTER_A_REPORT,
     sentence:
@@ -121,7 +122,7 @@ export const REPLICATION_CORRECTIONS: readonly Correction[] = [
       'transfers are the same.',
   },
   {
-    after,
+    after: '0.2.0',
     lessons: ['classics/snapshot'],
     events: [CRASH],
     claims: ['the-snapshot-has-all-the-money', 'the-snapshot-completes'],

@@ -1,5 +1,5 @@
-/** Corrections to the ring after release 0.2.0. */
-import type { Correction } from './correction.ts';
+/** Corrections to the ring, which changed released runs or their verdicts. */
+import type { Correction } from '../../sim-core/lesson/correction.ts';
 
 /** The variants that run the repaired ring, by lesson. */
 const REPAIRED: Readonly<Record<string, readonly string[]>> = {
@@ -12,7 +12,7 @@ const REPAIRED: Readonly<Record<string, readonly string[]>> = {
   'ring/jobs': ['on-raft'],
 };
 
-export const RING_CORRECTIONS: readonly Correction[] = [
+export const CORRECTIONS: readonly Correction[] = [
   {
     after: '0.2.0',
     lessons: Object.keys(REPAIRED),
@@ -45,5 +45,42 @@ export const RING_CORRECTIONS: readonly Correction[] = [
     sentence:
       'The claims no longer take the standby for a working member, or one Master’s cut for the ' +
       'other’s.',
+  },
+  {
+    after: '0.3.0',
+    lessons: ['live/ring'],
+    isEdited: true,
+    events: [{ kind: 'pause' }, { kind: 'partition' }, { kind: 'clog' }],
+    claims: ['every-resize-finishes'],
+    sentence: 'The ring may now leave out a member that is paused or cut off from the Master.',
+  },
+  {
+    after: '0.3.0',
+    lessons: [
+      'live/ring',
+      'ring/false-suspicion',
+      'ring/master-dies',
+      'ring/member-dies',
+      'ring/resize',
+      'ring/stale-ack',
+    ],
+    isEdited: true,
+    events: [{ kind: 'pause' }],
+    claims: ['stopped-before-phase-2', 'two-member-lists-at-work'],
+    sentence: 'A paused member now counts as working only once it starts or continues a job.',
+  },
+  {
+    after: '0.3.0',
+    lessons: ['live/ring', 'ring/false-suspicion'],
+    edit: 'crashAfter',
+    claims: [
+      'done-too-late',
+      'every-job-gets-a-result',
+      'every-resize-finishes',
+      'executed-twice',
+      'never-executed',
+      'result-recorded-twice',
+    ],
+    sentence: 'Work that a server has written to disk now counts, even if it crashes just after.',
   },
 ];

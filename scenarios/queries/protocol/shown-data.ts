@@ -1,0 +1,2 @@
+/** The types of this protocol's data that the page reads. Only types may be exported here. */
+export type { Postgres } from './postgres/locking.ts';
