@@ -12,6 +12,7 @@ import { checkPageState } from './scripts/tidy/page-state.ts';
 import { readRepository } from './scripts/tidy/repository.ts';
 import { checkLineLengths } from './scripts/tidy/sizes.ts';
 import { checkFolderSizes, checkCycles, checkLayerOrder } from './scripts/tidy/folders.ts';
+import { findFamilies } from './sim-core/testing/repository.ts';
 
 const files = readRepository();
 
@@ -29,6 +30,10 @@ describe('this repository', () => {
 
   it('loads no state machine with the page', () => {
     expect(checkPageImports(files).map(formatFinding)).toEqual([]);
+  });
+
+  it.each(findFamilies())('loads no state machine with the texts of %s', (family) => {
+    expect(checkPageImports(files, `scenarios/${family}/family.ts`).map(formatFinding)).toEqual([]);
   });
 
   it('has layered folders, with no cycles and not too many files', () => {

@@ -1,6 +1,7 @@
 /**
  * The assets of the QuickJS sandbox. This version builds them from the sources, in Node. In a
- * build, `inlineQuickJS` (`scripts/build/quickjs-assets.ts`) replaces it with one that contains them.
+ * build, `inlineQuickJS` (`scripts/build/quickjs-assets.ts`) replaces it with one that contains
+ * them.
  */
 import type { QuickJSAssets } from './load.ts';
 

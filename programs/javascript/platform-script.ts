@@ -1,7 +1,7 @@
 /**
  * The platform in `guest/` as the text of a script, whose value is a function from `Host` to
- * `Guest`. This version bundles the sources. In a build, `scripts/build/library.ts` replaces it with one
- * that contains the text.
+ * `Guest`. This version bundles the sources. In a build, `scripts/build/library.ts` replaces it
+ * with one that contains the text.
  */
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';

@@ -1,6 +1,6 @@
 /**
- * Runs `programs/<name>-program.ts` in a child process, bundled like the published code, and yields the
- * figures that it prints with `printFigures`.
+ * Runs `programs/<name>-program.ts` in a child process, bundled like the published code, and yields
+ * the figures that it prints with `printFigures`.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -23,7 +23,9 @@ export function checkDocuments(files: readonly File[]): readonly Finding[] {
 /** The documents for contributors. The other pages also name a user's own files and scripts. */
 const CHECKED = /^(?:[A-Z]+|docs\/internals\/[\w-]+)\.md$/;
 
-/** A path in backticks, such as `sim-core/kernel/parts/part.ts`. `my-` and `<…>` are placeholders. */
+/**
+ * A path in backticks, such as `sim-core/kernel/parts/part.ts`. `my-` and `<…>` are placeholders.
+ */
 const NAMED_FILE = /`((?:[\w.-]+\/)+[\w.-]+\.(?:tsx?|css|json|md|html))`/g;
 const COMMAND = /\bnpm (?:run (?:-s )?)(\w+(?::\w+)*)/g;
 

@@ -79,6 +79,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/checkers',
     'sim-core/formats/exchange',
     'sim-core/formats/imports',
+    'sim-core/formats',
     'sim-core/sketches',
   ],
   'sim-core/teaching': [
@@ -105,6 +106,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/authoring/program',
     'sim-core/authoring/api',
     'sim-core/authoring/engines',
+    'xstate',
   ],
   'sim-core/authoring/syntax': [
     ...BASE,
@@ -121,12 +123,14 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/checkers',
     'sim-core/spec',
     'sim-core/authoring/program',
+    'sim-core/authoring/runtime/operations.ts',
     'zod',
   ],
   // A user's XState machines.
   'sim-core/authoring/xstate': [
     ...BASE,
     'sim-core/kernel',
+    'sim-core/trace',
     'sim-core/checkers',
     'sim-core/authoring/api',
     'sim-core/authoring/program',
@@ -264,6 +268,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/trace',
     'sim-core/lesson',
     'sim-core/authoring/*',
+    'scenarios/shared/tcp-assumption.ts',
     'scenarios/shared/vocabulary.ts',
     '#lightcone',
   ],
@@ -346,6 +351,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'scenarios',
     'scenarios/assignments',
     'scenarios/classics',
+    PROTOCOLS,
     'app/*',
     'quickjs',
     'programs',

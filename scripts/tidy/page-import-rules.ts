@@ -49,6 +49,7 @@ const SESSION = [
   'app/worker/start-worker.ts',
   'app/worker/imports/messages.ts',
   'app/worker/class/messages.ts',
+  'sim-core/formats',
   'sim-core/formats/imports',
   ...JOB_DATA,
   'app/worker/job-messages.ts',
@@ -104,11 +105,12 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'scenarios/hidden-bugs.ts',
     'scenarios/shared/circle.ts',
     'scenarios/proxy/conditions',
-    'sim-core/formats',
     'sim-core/formats/exports',
+    'sim-core/sketches/files',
     '@lezer/javascript',
     'elkjs',
     'fflate',
+    'react-dom',
   ],
   // Whole screens, and `window.lightcone`.
   'app/routes': [

@@ -1,6 +1,6 @@
 /**
- * Corrections of a rule or a claim, which changed released runs or their verdicts. Each family lists
- * its own, from which a test generates the index in `docs/reference/corrections.md`.
+ * Corrections of a rule or a claim, which changed released runs or their verdicts. Each family
+ * lists its own, from which a test generates the index in `docs/reference/corrections.md`.
  */
 import type { Pattern } from '../kernel/events/pattern.ts';
 import type { ScriptedFault } from '../kernel/schedule/script.ts';

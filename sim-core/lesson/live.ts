@@ -1,4 +1,7 @@
-/** Live clusters (`scenarios/shared/live`): their ids, and what a cluster declares for the live screen. */
+/**
+ * Live clusters (`scenarios/shared/live`): their ids, and what a cluster declares for the live
+ * screen.
+ */
 import type { NodeId } from '../base/names.ts';
 import { ms, type Micros } from '../base/time.ts';
 import type { ParsedLink } from '../spec/link.ts';

@@ -176,7 +176,8 @@ export interface MinimalModel extends Cluster {
 
 /**
  * Drops the claims that only a search of the model checks. Links to the model's runs never list
- * them, so their counterexamples are runs of the full cluster (`explore/exhaustive/search-protocol.ts`).
+ * them, so their counterexamples are runs of the full cluster
+ * (`explore/exhaustive/search-protocol.ts`).
  */
 export function withoutRestClaims(model: MinimalModel): MinimalModel {
   const claims = model.claims.filter((claim) => !isRestClaim(claim));

@@ -96,7 +96,8 @@ export type LabelTemplates = { readonly [name: string]: readonly string[] };
 export interface DisplayNames {
   /**
    * True for a user's protocol, whose guide is generated. Its names and values are shown as they
-   * were written. They are packed (`conventions/packed.ts`), and fields that start with `$` are hidden.
+   * were written. They are packed (`conventions/packed.ts`), and fields that start with `$` are
+   * hidden.
    */
   readonly isLiteral?: boolean;
   /** Display names of message types: `{ 'kvs.lookup': 'lookup' }`. */

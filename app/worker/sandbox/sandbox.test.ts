@@ -1,4 +1,7 @@
-/** The sandbox's time limits, tested with a fake frame. `e2e/playground/sandbox.test.ts` has real ones. */
+/**
+ * The sandbox's time limits, tested with a fake frame. `e2e/playground/sandbox.test.ts` has real
+ * ones.
+ */
 import { afterEach, expect, it, vi } from 'vitest';
 import { Sandbox } from './sandbox.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Packed values (`conventions/packed.ts`) as a test reads them. A protocol's classes exist only in its own
- * runtime, so an instance becomes a plain object, set, map or array.
+ * Packed values (`conventions/packed.ts`) as a test reads them. A protocol's classes exist only in
+ * its own runtime, so an instance becomes a plain object, set, map or array.
  */
 import { ESCAPED_FIELDS } from '../../../sim-core/authoring/program/payload.ts';
 import { getFields, isObject, type Fields } from '../../../sim-core/base/text/fields.ts';

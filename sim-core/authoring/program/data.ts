@@ -1,8 +1,8 @@
 /**
- * Packing. A user's code changes ordinary values, and the engine keeps JSON (`conventions/packed.ts`).
- * Packing sorts keys and members, and copies shared objects, so that equal data has one form. An
- * exact value (`fidelity.ts`) keeps what that loses. Runs with the old rules have none, so they
- * depend on the sorted order.
+ * Packing. A user's code changes ordinary values, and the engine keeps JSON
+ * (`conventions/packed.ts`). Packing sorts keys and members, and copies shared objects, so that
+ * equal data has one form. An exact value (`fidelity.ts`) keeps what that loses. Runs with the old
+ * rules have none, so they depend on the sorted order.
  */
 import { isObject, type Fields } from '../../base/text/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';

@@ -114,7 +114,10 @@ function runsLater(node: AnyNode, parent: AnyNode | null): boolean {
   return 'params' in node && !(parent?.type === 'CallExpression' && parent.callee === node);
 }
 
-/** Reports each error that a `catch` or a `finally` may swallow (`runtime/environment/caught-refusals.ts`). */
+/**
+ * Reports each error that a `catch` or a `finally` may swallow
+ * (`runtime/environment/caught-refusals.ts`).
+ */
 function reportCaught(node: TryStatement, isPackage: boolean): [Insertion, Insertion][] {
   const { block, handler, finalizer } = node;
   const report = `catch(${CAUGHT}){throw ${GUARDS}.noteCaught(${CAUGHT},${isPackage})}`;

@@ -36,7 +36,9 @@ export function adaptNode(node: AnyNode, code: string): Wrap | null {
   return wrap(last, '(...$args)=>(', ')(...$args)');
 }
 
-/** Returns the text around a value that may fail or be a stand-in (`runtime/memory/stand-ins.ts`). */
+/**
+ * Returns the text around a value that may fail or be a stand-in (`runtime/memory/stand-ins.ts`).
+ */
 export function guardValue(node: AnyNode, parent: AnyNode | null, isTop: boolean): Wrap | null {
   if (parent === null || /Literal$|(?:Function|Class)Expression$/.test(node.type)) return null;
   if (isTop && parent.type === 'VariableDeclarator' && parent.init === node) {

@@ -1,8 +1,8 @@
 /**
  * Random choices, one of the two sources of nondeterminism. They supply latencies, losses, timer
- * durations and workloads. The other source is the scheduler (`kernel/schedule/scheduler.ts`), which picks
- * the next pending action. A run depends on nothing else, so code that controls both can replay it,
- * modify it or enumerate its executions.
+ * durations and workloads. The other source is the scheduler (`kernel/schedule/scheduler.ts`),
+ * which picks the next pending action. A run depends on nothing else, so code that controls both
+ * can replay it, modify it or enumerate its executions.
  */
 
 /** A keyed RNG. Within a run, the same arguments always return the same value. */

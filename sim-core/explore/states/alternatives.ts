@@ -1,7 +1,7 @@
 /**
- * Alternatives of a move: the same action with other decisions (`kernel/world/decisions.ts`). A plain
- * move takes the first option of each choice and passes every crash point. Taking it reveals the
- * other options, and each of those may reveal further choices.
+ * Alternatives of a move: the same action with other decisions (`kernel/world/decisions.ts`). A
+ * plain move takes the first option of each choice and passes every crash point. Taking it reveals
+ * the other options, and each of those may reveal further choices.
  */
 import { canonical } from '../../base/json.ts';
 import type { DecisionLog, SearchDecisions } from '../../kernel/world/decisions.ts';

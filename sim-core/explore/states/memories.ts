@@ -1,8 +1,8 @@
 /**
- * Claim memories, which form one piece of a state (`checkers/claims/memory.ts`). Monitors are mutable and
- * cannot be copied. A memory therefore stores the events that first led to it. To compute the next
- * memory, these events and the step's events are replayed to a fresh monitor, and the result is
- * cached.
+ * Claim memories, which form one piece of a state (`checkers/claims/memory.ts`). Monitors are
+ * mutable and cannot be copied. A memory therefore stores the events that first led to it. To
+ * compute the next memory, these events and the step's events are replayed to a fresh monitor, and
+ * the result is cached.
  *
  * The search also records whether each claim saw an event and met its premise, so that a claim that
  * was never exercised is not reported as a pass.

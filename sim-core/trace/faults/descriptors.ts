@@ -2,8 +2,9 @@
  * Fault descriptors. Stories, diagnoses, transcripts, recordings, exports, script validation,
  * shrinking and the page all read this table, so they need no case for a new fault.
  *
- * A fault's behaviour (`kernel/world/inject-fault.ts`) and its schema (`spec/fault-schema.ts`) are not
- * here, because the page must not load the kernel, and it parses a link before it loads this table.
+ * A fault's behaviour (`kernel/world/inject-fault.ts`) and its schema (`spec/fault-schema.ts`) are
+ * not here, because the page must not load the kernel, and it parses a link before it loads this
+ * table.
  */
 import { capitalise } from '../../base/text/format.ts';
 import type { Json } from '../../base/json.ts';

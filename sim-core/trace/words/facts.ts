@@ -1,6 +1,7 @@
 /**
  * The wording of facts, for stories, steps, transcripts and the page. The table has one entry for
- * each fact in `kernel/parts/facts.ts`, in the present tense. A family's guide can replace an entry.
+ * each fact in `kernel/parts/facts.ts`, in the present tense. A family's guide can replace an
+ * entry.
  */
 import { getFields, getOwn, type Fields } from '../../base/text/fields.ts';
 import type { Json } from '../../base/json.ts';

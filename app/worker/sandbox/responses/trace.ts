@@ -159,7 +159,8 @@ function checkDetails(data: TraceData, checkJson: (number: number) => void): voi
 }
 
 /**
- * See `sim-core/trace/recorder/values.ts`. A row may refer only to earlier rows, so there is no cycle.
+ * See `sim-core/trace/recorder/values.ts`. A row may refer only to earlier rows, so there is no
+ * cycle.
  * @returns a function that throws unless a reference is valid
  */
 function checkValues(
