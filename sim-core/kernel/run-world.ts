@@ -6,7 +6,7 @@ import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/random/choices.ts';
 import { sortedByName } from '../base/names.ts';
 import { START, at, later } from '../base/time.ts';
-import { drawSwarm } from '../network/swarm.ts';
+import { drawSwarm } from '../network/random-faults.ts';
 import { replaceDraws } from './schedule/chosen-draws.ts';
 import { EventQueue, type QueueEntry } from './schedule/event-queue.ts';
 import { withoutRandomFaults, followSteps } from './follow-steps.ts';

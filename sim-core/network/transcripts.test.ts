@@ -9,7 +9,7 @@ import { transcript } from '../trace/words/transcript.ts';
 import { crash, heal, isolate, oneWay, partition, pause, restart, resume } from './faults.ts';
 import type { Fault } from './faults.ts';
 import type { LinkKind, Rule } from './rules.ts';
-import { SWARM_KINDS } from './swarm.ts';
+import { SWARM_KINDS } from './random-faults.ts';
 import { pal } from './testing/pals.ts';
 
 const slow: Rule = { type: 'latency', latency: { shape: 'fixed', micros: ms(5) } };

@@ -15,7 +15,7 @@ import {
 } from '../kernel/schedule/interventions.ts';
 import type { Pattern } from '../kernel/events/pattern.ts';
 import type { FlightEdit } from '../network/interventions.ts';
-import { SWARM_KINDS } from '../network/swarm.ts';
+import { SWARM_KINDS } from '../network/random-faults.ts';
 import {
   MAX_MICROS,
   sequenceNumber,

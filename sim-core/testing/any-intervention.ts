@@ -7,7 +7,7 @@ import type { TriggeredFault } from '../kernel/schedule/script.ts';
 import { EVENT_KINDS } from '../kernel/events/event.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
-import { SWARM_KINDS } from '../network/swarm.ts';
+import { SWARM_KINDS } from '../network/random-faults.ts';
 import type { RandomPartition, Partition } from '../network/partitions.ts';
 import { MAX_RANGE_WIDTH } from '../spec/field-schemas.ts';
 

@@ -20,7 +20,7 @@ import type { Axis, Break, TimeScale, TimedRun } from './axis.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { createLogicalScale } from './logical.ts';
 import { findIdlePeriods } from './idle-periods.ts';
-import { createStoryScale } from './story.ts';
+import { createStoryScale } from './elastic-axis.ts';
 import { createWarpedScale } from './warped.ts';
 import { getWindow } from './window.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';

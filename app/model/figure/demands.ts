@@ -1,7 +1,7 @@
 /** The width in pixels that each part of a figure needs, as demands on the Story axis. */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { Demand } from '../axis/elastic.ts';
+import type { Demand } from '../axis/solve-elastic.ts';
 import type { TimeView } from '../axis/view.ts';
 import { textWidth } from '../canvas/label-placer.ts';
 import { getBarLabels } from './bar-labels.ts';

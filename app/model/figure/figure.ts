@@ -3,7 +3,7 @@ import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { LocatedBeat } from '../../../sim-core/run/display/display-run.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { setStoryPlan } from '../axis/story.ts';
+import { setStoryPlan } from '../axis/elastic-axis.ts';
 import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { findReading } from './final-values.ts';

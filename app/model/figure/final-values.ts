@@ -5,7 +5,7 @@
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import { shorten } from '../../../sim-core/conventions/packed.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { Demand } from '../axis/elastic.ts';
+import type { Demand } from '../axis/solve-elastic.ts';
 import { textWidth } from '../canvas/label-placer.ts';
 import { getLaneValues, type LaneField, type ValueInterval } from '../trace-index/lane-values.ts';
 import type { DisplayVerdict } from '../text/tone.ts';

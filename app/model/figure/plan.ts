@@ -5,8 +5,8 @@
  */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { MessageSpan, PartitionSpan } from '../../../sim-core/trace/spans.ts';
-import { computeEase, type Demand } from '../axis/elastic.ts';
-import type { StoryPlan } from '../axis/story.ts';
+import { computeEase, type Demand } from '../axis/solve-elastic.ts';
+import type { StoryPlan } from '../axis/elastic-axis.ts';
 import type { TimeView } from '../axis/view.ts';
 import { getDrawings } from '../trace-index/drawings.ts';
 import { hasCommands } from '../trace-index/logs/log-parts.ts';

@@ -16,7 +16,7 @@ import { isFaultEvent } from '../../../sim-core/trace/faults/event-kinds.ts';
 import type { Operation, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import type { Demand } from '../axis/elastic.ts';
+import type { Demand } from '../axis/solve-elastic.ts';
 import { isMarked, type DisplayVerdict, type Tone } from '../text/tone.ts';
 
 interface Race {

@@ -1,6 +1,6 @@
 /** The room that a selection needs on the Story axis. A folded message needs none. */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
-import type { Demand } from '../axis/elastic.ts';
+import type { Demand } from '../axis/solve-elastic.ts';
 import type { TimeView } from '../axis/view.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { timeArrows } from './arrows.ts';

@@ -4,7 +4,7 @@ import { getContent, hasLogicalTime, STEP } from '../../../sim-core/trace/annota
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Axis } from '../axis/axis.ts';
-import { hasOwnStoryScale } from '../axis/story.ts';
+import { hasOwnStoryScale } from '../axis/elastic-axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, getViewEnd, isWhole, type TimeView } from '../axis/view.ts';
 import { listKeys } from '../figure/bar-labels.ts';

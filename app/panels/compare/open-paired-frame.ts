@@ -3,7 +3,7 @@ import type { Instant } from '../../../sim-core/base/time.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import type { TimeScale } from '../../model/axis/axis.ts';
-import type { Demand } from '../../model/axis/elastic.ts';
+import type { Demand } from '../../model/axis/solve-elastic.ts';
 import { getFigure, setFigure } from '../../model/figure/figure.ts';
 import { openFrame, type OpenFrame } from '../../model/figure/frames/open-frame.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';

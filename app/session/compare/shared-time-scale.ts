@@ -8,7 +8,7 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { before } from '../../model/axis/intervals.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
-import { setStoryPlan, type StoryPlan } from '../../model/axis/story.ts';
+import { setStoryPlan, type StoryPlan } from '../../model/axis/elastic-axis.ts';
 import type { TimeView } from '../../model/axis/view.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { fitWindow } from '../../model/run/story-view.ts';

@@ -39,7 +39,7 @@ import {
 } from '../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 import { barBox, getBarLevel } from '../plot/row-layout.ts';
-import { hasOwnStoryScale } from '../../model/axis/story.ts';
+import { hasOwnStoryScale } from '../../model/axis/elastic-axis.ts';
 import { getBarLabels } from '../../model/figure/bar-labels.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';

@@ -10,7 +10,7 @@ import { relation, type LightCone } from '../../../sim-core/trace/causality.ts';
 import { getExecutions } from '../../model/trace-index/executions.ts';
 import { requestEvents } from '../../model/trace-index/requests.ts';
 import { LabelPlacer } from '../../model/canvas/label-placer.ts';
-import { hasOwnStoryScale } from '../../model/axis/story.ts';
+import { hasOwnStoryScale } from '../../model/axis/elastic-axis.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { chooseFontSize } from './font-size.ts';
 import { Omissions } from './omissions.ts';

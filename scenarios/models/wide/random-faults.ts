@@ -1,6 +1,6 @@
 /**
  * Random faults for long timed runs. A run is a series of windows. Each window is either a swarm
- * (`network/swarm.ts`) or a period in which single links fail and recover in quick succession.
+ * (`network/random-faults.ts`) or a period in which single links fail and recover in quick succession.
  */
 import type { Choices } from '../../../sim-core/base/random/choices.ts';
 import { ratio, uniformBelow } from '../../../sim-core/base/random/integers.ts';
@@ -9,7 +9,7 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import { at, type FaultDrawer, type TimedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, oneWay, restart, type Fault } from '../../../sim-core/network/faults.ts';
 import type { Rule } from '../../../sim-core/network/rules.ts';
-import { drawSwarm, type SwarmKind } from '../../../sim-core/network/swarm.ts';
+import { drawSwarm, type SwarmKind } from '../../../sim-core/network/random-faults.ts';
 
 type Link = readonly [NodeId, NodeId];
 

@@ -12,7 +12,7 @@ import {
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { crash, heal, partition, restart } from '../../../sim-core/network/faults.ts';
 import type { Rule } from '../../../sim-core/network/rules.ts';
-import { drawSwarm } from '../../../sim-core/network/swarm.ts';
+import { drawSwarm } from '../../../sim-core/network/random-faults.ts';
 import {
   resumedMeetsUnsynchronised,
   stoppedBeforePhase2,

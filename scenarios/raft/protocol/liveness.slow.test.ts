@@ -14,7 +14,7 @@ import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import type { Intervention } from '../../../sim-core/kernel/schedule/interventions.ts';
 import type { Recorder } from '../../../sim-core/kernel/events/recorder.ts';
 import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
-import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';
+import { SWARM_KINDS } from '../../../sim-core/network/random-faults.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import type { Cluster } from '../../../sim-core/lesson/scenario.ts';
 import { safety } from './claims/claims.ts';

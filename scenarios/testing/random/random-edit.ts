@@ -17,7 +17,7 @@ import {
   restart,
   resume,
 } from '../../../sim-core/network/faults.ts';
-import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';
+import { SWARM_KINDS } from '../../../sim-core/network/random-faults.ts';
 import type { Fault, Intervention, MessageName, Rule } from '../../../sim-core/spec/spec.ts';
 import { getDescriptor } from '../../../sim-core/trace/faults/descriptors.ts';
 import type { Picker } from './pick.ts';

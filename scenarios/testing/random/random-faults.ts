@@ -6,7 +6,7 @@
 import { ratio } from '../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
-import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';
+import { SWARM_KINDS } from '../../../sim-core/network/random-faults.ts';
 import { FROZEN_CLOCK_PPM, THAT_NODE } from '../../../sim-core/network/faults.ts';
 import type {
   Fault,

@@ -7,7 +7,7 @@
  *     B     |---b---|     |--d--|    b, d
  */
 import { getInt, getItem } from '../../base/checked.ts';
-import { Heap } from '../../base/heap.ts';
+import { Heap } from '../../base/min-heap.ts';
 import type { HistoryOperation } from '../histories/history.ts';
 
 export interface Chains {

@@ -3,7 +3,7 @@
  * Topological Sort Algorithm for Directed Acyclic Graphs", 2006). A search visits only the nodes
  * between its two ends, so it is cheap if they are near each other.
  */
-import { Heap } from '../../base/heap.ts';
+import { Heap } from '../../base/min-heap.ts';
 
 export interface OrderArc<Owner> {
   readonly from: number;

@@ -8,7 +8,7 @@
  * and a field with many values cannot take it all.
  */
 import { getItem } from '../../base/checked.ts';
-import { compareCosts, Heap } from '../../base/heap.ts';
+import { compareCosts, Heap } from '../../base/min-heap.ts';
 import { PairTable } from '../states/pair-table.ts';
 import { combine, MEMORY, type Column, type Features } from './features.ts';
 import type { Checkpoint, Walk } from './walk.ts';

@@ -8,7 +8,7 @@
  * left. The states that need the fewest deviations from that schedule come first.
  */
 import { getItem } from '../../base/checked.ts';
-import { Heap } from '../../base/heap.ts';
+import { Heap } from '../../base/min-heap.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { holds, type Claim } from '../../checkers/claims/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';

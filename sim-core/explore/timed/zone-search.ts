@@ -6,7 +6,7 @@
  * The search has no pauses or clock readings, so it only tests a proof of the model checker. To
  * find a violation before its limit, it postpones a state that resembles many earlier ones.
  */
-import { compareCosts, Heap } from '../../base/heap.ts';
+import { compareCosts, Heap } from '../../base/min-heap.ts';
 import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claims/claim.ts';
 import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';

@@ -9,7 +9,7 @@
  * A cancelled entry stays in the heap until it reaches the top.
  */
 import { assert } from '../../base/assert.ts';
-import { Heap } from '../../base/heap.ts';
+import { Heap } from '../../base/min-heap.ts';
 import { compareNames } from '../../base/names.ts';
 import type { Instant } from '../../base/time.ts';
 

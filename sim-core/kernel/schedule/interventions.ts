@@ -5,7 +5,7 @@ import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Command, Fault } from '../../network/faults.ts';
 import type { NetworkIntervention } from '../../network/interventions.ts';
-import type { Swarm } from '../../network/swarm.ts';
+import type { Swarm } from '../../network/random-faults.ts';
 import type { CrashAfter, TriggeredFault } from './script.ts';
 
 /** Identifies the n-th setting (from 0) of a delayed transition or a keyed timer. */

@@ -7,7 +7,7 @@ import { ratio } from '../../base/random/integers.ts';
 import { MAX_SEED } from '../../base/random/rng.ts';
 import type { Fault } from '../../network/faults.ts';
 import type { Rule, WhenFull } from '../../network/rules.ts';
-import { SWARM_KINDS } from '../../network/swarm.ts';
+import { SWARM_KINDS } from '../../network/random-faults.ts';
 import type { TinyWorld } from '../../testing/tiny.ts';
 import { anyNetwork } from '../../testing/gossip.ts';
 import type { Intervention, TimerName } from '../schedule/interventions.ts';

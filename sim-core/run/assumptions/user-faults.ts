@@ -16,7 +16,7 @@ import type { ObservedRun } from '../../lesson/evidence/faulty-run.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
 import { describeMessage, isFlightEdit, messageKey } from '../../network/interventions.ts';
 import type { FlightEdit, MessageIntervention } from '../../network/interventions.ts';
-import { drawSwarm } from '../../network/swarm.ts';
+import { drawSwarm } from '../../network/random-faults.ts';
 import type { Intervention, RunSpec } from '../../spec/spec.ts';
 import { readDrawing } from '../../trace/drawings.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';

@@ -8,7 +8,7 @@ import type { DiagramOptions } from '../../../../sim-core/lesson/lesson.ts';
 import { computeSpans } from '../../../../sim-core/trace/spans.ts';
 import { openTrace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import type { Demand } from '../../axis/elastic.ts';
+import type { Demand } from '../../axis/solve-elastic.ts';
 import type { TimeView } from '../../axis/view.ts';
 import { hasCommands } from '../../trace-index/logs/log-parts.ts';
 import { getTraceIndex, indexPrefix, type TraceIndex } from '../../trace-index/trace-index.ts';

@@ -12,7 +12,7 @@ import { drawLabel, fillBox, strokePath, type Brush } from '../../../model/canva
 import { DEFAULT_DISPLAY } from '../../../timeline/plot/drawing.ts';
 import { computeLayout } from '../../../timeline/layout.ts';
 import { buildLegend } from '../../../timeline/legend.ts';
-import { hasOwnStoryScale } from '../../../model/axis/story.ts';
+import { hasOwnStoryScale } from '../../../model/axis/elastic-axis.ts';
 import { getTimeScale } from '../../../model/axis/time-scale.ts';
 import { paint } from '../../../timeline/paint.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';

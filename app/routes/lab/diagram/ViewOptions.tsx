@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { hasLogicalTime } from '../../../../sim-core/trace/annotations.ts';
-import { hasOwnStoryScale } from '../../../model/axis/story.ts';
+import { hasOwnStoryScale } from '../../../model/axis/elastic-axis.ts';
 import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
 import { player, setAxis, setViewKind } from '../../../session/player.ts';
 import { hasTopology } from '../../../session/tabs.ts';

@@ -2,7 +2,7 @@
 import { getContent } from '../../../../sim-core/trace/annotations.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import { before, filterIntervals, type Intervals } from '../../../model/axis/intervals.ts';
-import { hasOwnStoryScale } from '../../../model/axis/story.ts';
+import { hasOwnStoryScale } from '../../../model/axis/elastic-axis.ts';
 import type { Emphasis } from '../../../model/canvas/emphasis.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';

@@ -2,7 +2,7 @@
  * `setTimeout` and `setInterval` in virtual time. A timer has Node's fields, because programs read
  * them, and because they decide what `JSON.stringify` and `structuredClone` do with it.
  */
-import { Heap } from '../../../../sim-core/base/heap.ts';
+import { Heap } from '../../../../sim-core/base/min-heap.ts';
 import { checkFunction, type Callback } from '../core/errors.ts';
 import { host } from '../core/host.ts';
 import { DISPOSE } from '../core/symbols.ts';

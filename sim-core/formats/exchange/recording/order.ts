@@ -4,7 +4,7 @@
  * the event and its node's later events are moved after that cause (Lamport, "Time, Clocks, and the
  * Ordering of Events in a Distributed System", 1978, the rules for physical clocks).
  */
-import { Heap } from '../../../base/heap.ts';
+import { Heap } from '../../../base/min-heap.ts';
 import { count } from '../../../base/text/format.ts';
 import { compareEvents, type Log } from './log.ts';
 import type { Notices } from '../notices.ts';

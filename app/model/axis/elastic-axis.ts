@@ -3,7 +3,7 @@
  * depends on more than the run's events, so whoever opens a run supplies its plan.
  */
 import type { Break, TimeScale, TimedRun } from './axis.ts';
-import { solveElastic, type ElasticProblem } from './elastic.ts';
+import { solveElastic, type ElasticProblem } from './solve-elastic.ts';
 import { before } from './intervals.ts';
 import { addMargins, interpolate, type PiecewiseLine } from './line.ts';
 import { createWarpedScale } from './warped.ts';

@@ -4,7 +4,7 @@ import { ratio } from '../base/random/integers.ts';
 import { MAX_SEED, keyedRng } from '../base/random/rng.ts';
 import { seconds } from '../base/time.ts';
 import type { Fault } from './faults.ts';
-import { SWARM_KINDS, drawSwarm, type Swarm, type SwarmKind } from './swarm.ts';
+import { SWARM_KINDS, drawSwarm, type Swarm, type SwarmKind } from './random-faults.ts';
 
 const NODES = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const all: Swarm = { kinds: SWARM_KINDS, on: ratio(1, 1), until: seconds(10) };

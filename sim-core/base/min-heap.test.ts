@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { compareCosts, Heap } from './heap.ts';
+import { compareCosts, Heap } from './min-heap.ts';
 
 it('behaves like a sorted list under any sequence of operations', async () => {
   await fc.assert(

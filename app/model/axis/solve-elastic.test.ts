@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { computeEase, solveElastic, type Demand } from './elastic.ts';
+import { computeEase, solveElastic, type Demand } from './solve-elastic.ts';
 import { interpolate } from './line.ts';
 
 const ENDS = 1_000_000;
