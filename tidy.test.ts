@@ -194,10 +194,10 @@ describe('the page import check', () => {
     const found = checkPageImports([
       main,
       { path: 'app/a.ts', source: importer },
-      { path: 'sim-core/kernel/parts/stepper.ts', source: stepper },
+      { path: 'sim-core/kernel/stepper.ts', source: stepper },
     ]);
     expect(found.map(({ sentence }) => sentence)).toEqual([
-      'the page loads xstate: app/main.tsx -> app/a.ts -> sim-core/kernel/parts/stepper.ts -> xstate',
+      'the page loads xstate: app/main.tsx -> app/a.ts -> sim-core/kernel/stepper.ts -> xstate',
     ]);
   });
 

@@ -45,7 +45,10 @@ describe('a claim that was not exercised', () => {
   test('makes explore exit with 2 if the requested claim was not judged, or there is none', () => {
     const shallow = call(explore, 'store/counter --depth 3 --claim lost-silently');
     expect(shallow).toMatchObject({ exit: 2, errors: ['lost-silently was not judged.'] });
-    const empty = { ...counter, smallest: (id) => ({ ...counter.smallest(id), claims: [] }) };
+    const empty = {
+      ...counter,
+      minimalModel: (id) => ({ ...counter.minimalModel(id), claims: [] }),
+    };
     expect(call(explore, FIX, [empty])).toMatchObject({
       exit: 2,
       errors: [expect.stringContaining('has no claim')],
@@ -79,7 +82,10 @@ describe('an observation', () => {
   });
 
   test('is a failure in a variant that promises the claim', () => {
-    const racing = { ...owners, smallest: () => owners.smallest('get-then-compare-and-swap') };
+    const racing = {
+      ...owners,
+      minimalModel: () => owners.minimalModel('get-then-compare-and-swap'),
+    };
     const line = 'store/put-versus-update --variant both-put --claim conflict-refused';
     expect(call(explore, line, [racing]).exit).toBe(1);
   });

@@ -12,8 +12,8 @@ import { describeCoverageLimits } from '../sim-core/lesson/words/describe-budget
 
 describe('the stored search results (`npm run update`)', () => {
   it('list exactly the variants that have a minimal model', () => {
-    for (const { lesson, smallest, searched = {} } of SCENARIOS) {
-      const variants = lesson.variants.map(({ id }) => id).filter((id) => smallest?.(id));
+    for (const { lesson, minimalModel, searched = {} } of SCENARIOS) {
+      const variants = lesson.variants.map(({ id }) => id).filter((id) => minimalModel?.(id));
       expect(Object.keys(searched), lesson.id).toEqual(variants);
     }
   });
@@ -23,7 +23,7 @@ describe('the coverage of a safety claim', () => {
   const counter = getScenario('store/counter');
   const fixed = 'compare-and-swap';
   const getModel = (variant: string): MinimalModel => {
-    const config = counter.smallest?.(variant);
+    const config = counter.minimalModel?.(variant);
     assert(!!config, 'the counter has a minimal model');
     return config;
   };
@@ -31,9 +31,9 @@ describe('the coverage of a safety claim', () => {
     const coverage = computeCoverage(scenario, variant)[claim];
     return coverage?.on === 'seeds' ? coverage.why : coverage?.on;
   };
-  const searchWith = (smallest: (variant: string) => MinimalModel | null) => {
-    const { searched, differences } = searchLesson({ ...counter, smallest });
-    return { scenario: { ...counter, smallest, searched }, differences };
+  const searchWith = (minimalModel: (variant: string) => MinimalModel | null) => {
+    const { searched, differences } = searchLesson({ ...counter, minimalModel });
+    return { scenario: { ...counter, minimalModel, searched }, differences };
   };
 
   it('gives the number of states searched, and the disabled timers', () => {
@@ -102,8 +102,8 @@ describe('the coverage of a safety claim', () => {
   });
 
   it('gives the lesson’s reason if there is no minimal model', () => {
-    const whyNoSmallest = (variant: string, claim: string) => `${variant} has none for ${claim}.`;
-    const scenario = { ...counter, smallest: () => null, whyNoSmallest };
+    const whyNoModel = (variant: string, claim: string) => `${variant} has none for ${claim}.`;
+    const scenario = { ...counter, minimalModel: () => null, whyNoModel };
     expect(getReason(scenario, fixed, 'update-lost')).toBe(`${fixed} has none for update-lost.`);
   });
 

@@ -76,7 +76,8 @@ describe('validation reports a mistake and its file for', () => {
     const text = { name: 'who', title: 'Who', unit: 'text', most: 20, usual: '' } as const;
     expect(validateLesson({ parameters: [text, { ...text, usual: 'a'.repeat(20) }] })).toEqual([]);
     expect(validateLesson({ parameters: [{ ...text, most: 201 }] })).toEqual([
-      'scenarios/raft/lessons/election/lesson.ts: the text parameter “who” can have at most 200 characters',
+      'scenarios/raft/lessons/election/lesson.ts: the text parameter “who” can have ' +
+        'at most 200 characters',
     ]);
     expect(validateLesson({ parameters: [{ ...text, usual: 'a\n' }] })).toEqual([
       expect.stringMatching(/the text parameter “who” .*line breaks/),
@@ -129,8 +130,8 @@ describe('validation reports a mistake and its file for', () => {
 
   it('a source that is not among the family’s documents', () => {
     expect(validateLesson({ source: { document: 'hearsay', where: '' } })).toEqual([
-      'scenarios/raft/lessons/election/lesson.ts: the source “hearsay” is not one of the family’s ' +
-        'documents',
+      'scenarios/raft/lessons/election/lesson.ts: the source “hearsay” is not one of ' +
+        'the family’s documents',
     ]);
   });
 });

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from './all.ts';
 import { expectSameAsReference } from './testing/sweep/search.ts';
 
-const model = (id, variant) => SCENARIOS.find(({ lesson }) => lesson.id === id).smallest(variant);
+const model = (id, variant) =>
+  SCENARIOS.find(({ lesson }) => lesson.id === id).minimalModel(variant);
 
 describe('the search agrees with its reference', () => {
   it('on all states of the store with a crash and a loss', () => {

@@ -12,7 +12,7 @@ describe('state paths and interleavings agree in number and in violations', () =
     ['a server crash', { crashes: 1, mortal: ['server'] }],
     ['a lost message, which breaks its connection', { losses: 1 }],
   ])('with %s', (_, budgets) => {
-    const whole = scenario('store/put-versus-update').smallest!('both-update')!;
+    const whole = scenario('store/put-versus-update').minimalModel!('both-update')!;
     const config = { ...whole, nodes: whole.nodes.filter(({ name }) => name !== 'B'), budgets };
     const paths = countPaths(config);
     expect(paths.runs).toBeGreaterThan(countPaths({ ...config, budgets: {} }).runs);
@@ -20,7 +20,7 @@ describe('state paths and interleavings agree in number and in violations', () =
   });
 
   it('924 interleavings of two clients reach 94 states', () => {
-    const config = scenario('store/put-versus-update').smallest!('both-update')!;
+    const config = scenario('store/put-versus-update').minimalModel!('both-update')!;
     expect(countPaths(config).runs).toBe(924);
     const coverage = measureCoverage(scenario('store/put-versus-update'), {
       variant: 'both-update',

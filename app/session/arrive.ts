@@ -197,7 +197,7 @@ function findLiveView(run: OpenRecording, view: LinkView, at: Micros | undefined
 /** A link that says where to look and names no axis was made on true time, and opens on it. */
 function getImpliedAxis(run: OpenRecording, view: LinkView): Axis {
   const hasWindow = view.from !== undefined || view.until !== undefined;
-  // Only the Story axis gives each step of a counterexample its own column.
+  // Only the Elastic axis gives each step of a counterexample its own column.
   const isPlain = hasNoTarget(view) || run.trace.data.isStepwise === true;
   return isPlain && !hasWindow ? getOpeningAxis(run) : START.axis;
 }

@@ -19,7 +19,7 @@ import { layOutFixture } from './testing/fixtures.ts';
 const NODES = ['S1', 'S2'];
 const CUT = { shape: 'cut', name: 'snapshot' } as const;
 
-it.each([360, 1920])('shows every value of a burst on the Story axis at %i px', (width) => {
+it.each([360, 1920])('shows every value of a burst on the Elastic axis at %i px', (width) => {
   const times = [1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8, 1.9, 2, 900];
   const texts = times.map((_, n) => `[${n},0,0]`);
   const values = times.map((ms, n) => draw(ms, 'S1', { shape: 'value', text: texts[n]! }));

@@ -14,7 +14,7 @@ const asJson = (line: string) => JSON.parse(typed(`${line} --json`).out);
 const BOTH_PUT = 'store/put-versus-update --variant both-put --claim silent-conflict';
 
 /** The lessons without their minimal models. */
-const WITHOUT_MODELS = SCENARIOS.map(({ smallest: _, ...scenario }) => scenario);
+const WITHOUT_MODELS = SCENARIOS.map(({ minimalModel: _, ...scenario }) => scenario);
 
 describe('each result states its coverage', () => {
   test('model checking reports the state count and the budgets', () => {

@@ -191,7 +191,7 @@ function buildReport(scenario: Scenario, shortest: MinimizeReport) {
   const { spec, claim, steps, search, isProven, isGivenUp } = shortest;
   const { result, verdict, trace, ...described } = replayExample(scenario, shortest, steps.length);
   const { events, fingerprint } = result;
-  // The Story axis gives each step a column.
+  // The Elastic axis gives each step a column.
   const view = { claim, axis: 'story' };
   return {
     scenario: spec.scenario,

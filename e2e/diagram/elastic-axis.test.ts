@@ -1,4 +1,4 @@
-/** The Story axis, on which a lesson opens: panning, zooming, playback and links. */
+/** The Elastic axis, on which a lesson opens: panning, zooming, playback and links. */
 import { expect, type Page } from '@playwright/test';
 import { getState } from '../support/automation.ts';
 import { test } from '../support/fixtures.ts';

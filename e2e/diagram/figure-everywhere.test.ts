@@ -62,7 +62,7 @@ test('a presentation tells two steps of one event one after the other', async ({
   await expect(captions).toHaveText([/^3\D/]);
 });
 
-test('a comparison keeps the Story axis and marks where the outcomes part', async ({ page }) => {
+test('a comparison keeps the Elastic axis and marks where the outcomes part', async ({ page }) => {
   await open(page, '#/store/counter?show');
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   const choices = page.getByRole('dialog', { name: 'Compare with' });

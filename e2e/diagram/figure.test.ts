@@ -23,7 +23,7 @@ test('a lesson opens on Elastic, and View gives Time', async ({ page }) => {
   await expect(page).not.toHaveURL(/axis=/);
 });
 
-test('the address names the Story axis, and a reload shows the same view', async ({ page }) => {
+test('the address names the Elastic axis, and a reload shows the same view', async ({ page }) => {
   await open(page, '#/raft/election?show');
   const address = page.url();
   expect(address).toMatch(/&axis=story\b/);

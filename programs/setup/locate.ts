@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import { basename, extname, join, resolve } from 'node:path';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { findCommand, readShebang } from './executable.ts';
+import { decodeFileText } from '../../sim-core/base/text/file-text.ts';
 
 export interface ProgramLocation {
   readonly kind: 'javascript' | 'go' | 'executable';
@@ -91,8 +92,9 @@ function locateInPackage(bin: string, folder: string): Result<ProgramLocation> {
 /** A package's command comes before `main`, which is often its library. */
 function readEntries(manifest: string): string[] | null {
   try {
-    const text = readFileSync(manifest, 'utf8').replace(/^\uFEFF/, '');
-    const { bin, main } = JSON.parse(text) as { bin?: unknown; main?: unknown };
+    const text = decodeFileText(readFileSync(manifest));
+    if (!text.ok) return null;
+    const { bin, main } = JSON.parse(text.value) as { bin?: unknown; main?: unknown };
     const commands: unknown[] = typeof bin === 'object' && bin ? Object.values(bin) : [bin];
     const entries = commands.length === 1 ? [...commands, main] : [main];
     return entries.filter((entry) => typeof entry === 'string');

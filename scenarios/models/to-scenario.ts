@@ -26,7 +26,7 @@ export function toScenario(model: Model): Scenario {
       const cluster = build(variant, parameters);
       return { ...cluster, ends: model.timedEnd ?? cluster.ends ?? DEFAULT_END };
     },
-    ...(model.isSampled ? { whyNoSmallest: ONLY_SAMPLED } : { smallest: build }),
+    ...(model.isSampled ? { whyNoModel: ONLY_SAMPLED } : { minimalModel: build }),
     ...(model.published && { published: model.published }),
   };
 }

@@ -3,11 +3,11 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
 /** Returns a copy of the scenario that builds each cluster and minimal model once. */
 export function withCachedBuilds(scenario: Scenario): Scenario {
-  const { build, smallest } = scenario;
+  const { build, minimalModel } = scenario;
   return {
     ...scenario,
     build: cacheResults(build),
-    ...(smallest && { smallest: cacheResults(smallest) }),
+    ...(minimalModel && { minimalModel: cacheResults(minimalModel) }),
   };
 }
 

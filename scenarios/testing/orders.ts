@@ -20,7 +20,7 @@ export interface CheckedOrders {
 }
 
 export function checkOrders(scenario: Scenario, variant: string): CheckedOrders {
-  const model = scenario.smallest?.(variant);
+  const model = scenario.minimalModel?.(variant);
   assert(!!model, 'the variant has a minimal model');
   const paths = countPaths(model);
   if (paths.runs > MAX_ORDERS) {

@@ -103,7 +103,7 @@ function forLesson({ lesson }: Scenario, command: string, ...flags: string[]): S
 function listCorrectVariants(scenario: Scenario): string[] {
   const { lesson, searched = {} } = scenario;
   const isCorrect = ({ id, expect }: (typeof lesson.variants)[number]): boolean => {
-    const claims = scenario.smallest?.(id)?.claims ?? [];
+    const claims = scenario.minimalModel?.(id)?.claims ?? [];
     const isFine = (name: string): boolean =>
       expect[name]?.is === 'holds' || isObservation(lesson, id, name);
     return id in searched && claims.length > 0 && claims.every(({ name }) => isFine(name));

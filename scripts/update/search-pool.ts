@@ -38,7 +38,7 @@ export async function openSearchPool(): Promise<SearchPool> {
 
   return {
     async search(scenario) {
-      const variants = scenario.lesson.variants.filter(({ id }) => scenario.smallest?.(id));
+      const variants = scenario.lesson.variants.filter(({ id }) => scenario.minimalModel?.(id));
       const reports = new Map(await Promise.all(variants.map(({ id }) => explore(scenario, id))));
       return summarizeSearches(scenario, (variant) => {
         const report = reports.get(variant);

@@ -41,7 +41,7 @@ export function summarizeSearches(
 ): SearchedLesson {
   const { lesson } = scenario;
   const searches = lesson.variants.flatMap(({ id: variant }): VariantSearch[] => {
-    const config = scenario.smallest?.(variant);
+    const config = scenario.minimalModel?.(variant);
     if (!config) return [];
     const report = getReport(variant, config);
     const judged = config.claims.filter(isModelCheckable).map(({ name }) => name);

@@ -126,7 +126,7 @@ function* searchClaims(
   wanted: readonly string[],
   states: number,
 ): Computation<SearchReport | null, never> {
-  const known = scenario.smallest?.(variant)?.claims ?? [];
+  const known = scenario.minimalModel?.(variant)?.claims ?? [];
   const claims = wanted.filter((claim) => known.some(({ name }) => name === claim));
   if (states === 0 || claims.length === 0) return null;
   return yield* searchProtocol(scenario, variant, { states, claims, endsAtFirst: true });

@@ -48,7 +48,7 @@ function* findBug(
     (hasParameters ? yield* trySeeds(scenario, variant, spec, few) : null) ??
     (yield* trySeeds(scenario, variant, { ...spec, parameters: {} }, isRare ? few : seeds));
   if (seeded || states === 0) return seeded && { spec: seeded };
-  const modelled = scenario.smallest?.(variant.id)?.claims.map(({ name }) => name) ?? [];
+  const modelled = scenario.minimalModel?.(variant.id)?.claims.map(({ name }) => name) ?? [];
   const searched = claims.filter((claim) => modelled.includes(claim));
   if (searched.length === 0) return null;
   const options = { claims: searched, states, endsAtFirst: true };

@@ -12,7 +12,7 @@ import type { JobResult } from './schemas.ts';
 
 export const openGuided: JobFactory<'guided'> = ({ scenario, spec }, options) => {
   const { effort, searchSeed = 1 } = options;
-  const config = scenario.smallest?.(spec.variant);
+  const config = scenario.minimalModel?.(spec.variant);
   if (!config?.derived) return err('Only a protocol that has code has a guided search.');
   const { seed } = scenario.lesson;
   const targets = listTargets(scenario, spec.variant, options.claims);

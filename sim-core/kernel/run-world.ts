@@ -6,7 +6,7 @@ import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/random/choices.ts';
 import { sortedByName } from '../base/names.ts';
 import { START, at, later } from '../base/time.ts';
-import { drawSwarm } from '../network/random-faults.ts';
+import { drawFaultProfile } from '../network/random-faults.ts';
 import { replaceDraws } from './schedule/chosen-draws.ts';
 import { EventQueue, type QueueEntry } from './schedule/event-queue.ts';
 import { withoutRandomFaults, followSteps } from './follow-steps.ts';
@@ -18,7 +18,11 @@ import { newNode } from './world/nodes.ts';
 import { ACTION_CLASS, type Scheduler } from './schedule/scheduler.ts';
 import { needsPayloadText } from './events/recorder.ts';
 import { newRepeatDetector } from './world/repeats.ts';
-import { newFaultSchedule, scheduleScript, scheduleSwarmEnd } from './world/fault-schedule.ts';
+import {
+  newFaultSchedule,
+  scheduleScript,
+  scheduleRandomFaultsEnd,
+} from './world/fault-schedule.ts';
 import { rebuildRules } from './world/inject-fault.ts';
 import type { Bounds, EndReason, NodeState, RunOutcome, World, WorldSpec } from './world/world.ts';
 
@@ -149,13 +153,13 @@ function stepWithScheduler(world: World, order: Scheduler): boolean {
 export function newWorld(spec: WorldSpec): World {
   const choices = recordDraws(replaceDraws(spec.choices, spec.interventions), spec);
   const names = spec.nodes.map(({ name }) => name);
-  const swarms = spec.interventions.flatMap((one) =>
-    one.do === 'swarm' ? [{ ...drawSwarm(one, choices, names), until: one.until }] : [],
+  const profiles = spec.interventions.flatMap((one) =>
+    one.do === 'swarm' ? [{ ...drawFaultProfile(one, choices, names), until: one.until }] : [],
   );
   const nodes = sortedByName(spec.nodes).map((node, index) => newNode(node, index, spec));
   const faultSchedule = newFaultSchedule(spec, [
     ...(spec.drawFaults?.(choices) ?? []),
-    ...swarms.flatMap(({ faults }) => faults),
+    ...profiles.flatMap(({ faults }) => faults),
   ]);
   const recorder = faultSchedule.wrapRecorder(spec.recorder);
   const world: World = {
@@ -172,7 +176,7 @@ export function newWorld(spec: WorldSpec): World {
     clogs: [],
     rules: [],
     weather: [],
-    swarms: swarms.map(({ rules }) => rules),
+    profileRules: profiles.map(({ rules }) => rules),
     core: null,
     now: START,
     events: 0,
@@ -193,7 +197,7 @@ export function newWorld(spec: WorldSpec): World {
   rebuildRules(world);
   scheduleStarts(world);
   scheduleScript(world);
-  swarms.forEach((swarm, n) => scheduleSwarmEnd(world, swarm, n));
+  profiles.forEach((profile, n) => scheduleRandomFaultsEnd(world, profile, n));
   return world;
 }
 

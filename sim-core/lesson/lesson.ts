@@ -126,7 +126,7 @@ export interface DiagramOptions extends Pick<Guide, 'lanes'> {
   readonly logs?: readonly LogStep[];
   /** Labels that replace those of the family's guide. */
   readonly labels?: DiagramLabels;
-  /** Opens the lesson on true time instead of the Story axis. For lessons about durations. */
+  /** Opens the lesson on true time instead of the Elastic axis. For lessons about durations. */
   readonly axis?: 'physical';
 }
 

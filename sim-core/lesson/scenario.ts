@@ -50,7 +50,7 @@ export interface Scenario {
    * model reads the parameters, which hold its size. In a protocol's model, `fixed` replaces the
    * `explore` values.
    */
-  readonly smallest?: (
+  readonly minimalModel?: (
     variant: string,
     parameters?: Parameters,
     fixed?: Parameters,
@@ -65,7 +65,7 @@ export interface Scenario {
    * A sentence that explains why a safety claim is only sampled. Used if a variant has no minimal
    * model, or if the model omits the claim.
    */
-  readonly whyNoSmallest?: string | ((variant: string, claim: string) => string | null);
+  readonly whyNoModel?: string | ((variant: string, claim: string) => string | null);
   /** Stored model checking results, if there are any. */
   readonly searched?: SearchesByVariant;
   /** Returns the error message if `build` would throw, or else null. */

@@ -4,10 +4,15 @@ import { ratio } from '../base/random/integers.ts';
 import { MAX_SEED, keyedRng } from '../base/random/rng.ts';
 import { seconds } from '../base/time.ts';
 import type { Fault } from './faults.ts';
-import { SWARM_KINDS, drawSwarm, type Swarm, type SwarmKind } from './random-faults.ts';
+import {
+  RANDOM_FAULT_KINDS,
+  drawFaultProfile,
+  type RandomFaults,
+  type RandomFaultKind,
+} from './random-faults.ts';
 
 const NODES = ['S1', 'S2', 'S3', 'S4', 'S5'];
-const all: Swarm = { kinds: SWARM_KINDS, on: ratio(1, 1), until: seconds(10) };
+const all: RandomFaults = { kinds: RANDOM_FAULT_KINDS, on: ratio(1, 1), until: seconds(10) };
 
 describe('a swarm', () => {
   it('depends on the seed but not on the order of nodes and kinds', async () => {
@@ -15,22 +20,22 @@ describe('a swarm', () => {
       fc.property(
         seed,
         fc.shuffledSubarray(NODES, { minLength: 5 }),
-        fc.shuffledSubarray([...SWARM_KINDS], { minLength: SWARM_KINDS.length }),
+        fc.shuffledSubarray([...RANDOM_FAULT_KINDS], { minLength: RANDOM_FAULT_KINDS.length }),
         (seed, nodes, kinds) => {
-          const drawn = drawSwarm({ ...all, kinds }, keyedRng(seed), nodes);
-          expect(drawn).toEqual(drawSwarm(all, keyedRng(seed), NODES));
+          const drawn = drawFaultProfile({ ...all, kinds }, keyedRng(seed), nodes);
+          expect(drawn).toEqual(drawFaultProfile(all, keyedRng(seed), NODES));
         },
       ),
     );
   });
 
   it('leaves the other kinds unchanged when one is omitted', () => {
-    const apart: SwarmKind[] = ['partition', 'clock', 'slowSync', 'clog'];
+    const apart: RandomFaultKind[] = ['partition', 'clock', 'slowSync', 'clog'];
     for (const kind of apart) {
-      const kinds = SWARM_KINDS.filter((other) => other !== kind);
-      const without = drawSwarm({ ...all, kinds }, keyedRng(3), NODES);
-      const { faults, rules } = drawSwarm(all, keyedRng(3), NODES);
-      const others = faults.filter(({ fault }) => swarmKind(fault) !== kind);
+      const kinds = RANDOM_FAULT_KINDS.filter((other) => other !== kind);
+      const without = drawFaultProfile({ ...all, kinds }, keyedRng(3), NODES);
+      const { faults, rules } = drawFaultProfile(all, keyedRng(3), NODES);
+      const others = faults.filter(({ fault }) => randomFaultKind(fault) !== kind);
       expect(without).toEqual({ rules, faults: others });
     }
   });
@@ -38,15 +43,15 @@ describe('a swarm', () => {
   it('makes only one draw for a disabled kind', () => {
     const keys: string[] = [];
     const rng = { u32: (_: string, key: string) => keys.push(key) && 0xffffffff };
-    const drawn = drawSwarm({ ...all, on: ratio(1, 2) }, rng, NODES);
+    const drawn = drawFaultProfile({ ...all, on: ratio(1, 2) }, rng, NODES);
     expect(drawn).toEqual({ rules: [], faults: [] });
-    expect(keys).toEqual([...SWARM_KINDS]);
+    expect(keys).toEqual([...RANDOM_FAULT_KINDS]);
   });
 
   it('lists its faults in time order, with none after its end', async () => {
     await fc.assert(
       fc.property(seed, fc.integer({ min: 1, max: seconds(60) }), (seed, until) => {
-        const { faults } = drawSwarm({ ...all, until }, keyedRng(seed), NODES);
+        const { faults } = drawFaultProfile({ ...all, until }, keyedRng(seed), NODES);
         const times = faults.map(({ at }) => at);
         expect(times).toEqual(times.toSorted((a, b) => a - b));
         for (const time of times) {
@@ -62,7 +67,7 @@ describe('a swarm', () => {
     await fc.assert(
       fc.property(seed, (seed) => {
         const broken = new Set<string>();
-        for (const { fault } of drawSwarm(all, keyedRng(seed), NODES).faults)
+        for (const { fault } of drawFaultProfile(all, keyedRng(seed), NODES).faults)
           applyFault(fault, broken);
         expect([...broken]).toEqual([]);
       }),
@@ -70,14 +75,14 @@ describe('a swarm', () => {
   });
 
   it('affects only the listed nodes', () => {
-    const some = drawSwarm({ ...all, nodes: ['S2', 'S4'] }, keyedRng(5), NODES).faults;
+    const some = drawFaultProfile({ ...all, nodes: ['S2', 'S4'] }, keyedRng(5), NODES).faults;
     expect(some.length).toBeGreaterThan(0);
     expect(JSON.stringify(some)).not.toMatch(/S[135]/);
   });
 
   it('varies in intensity between seeds', () => {
     const runs = Array.from({ length: 60 }, (_, seed) =>
-      drawSwarm({ ...all, kinds: ['crash', 'loss'] }, keyedRng(seed), NODES),
+      drawFaultProfile({ ...all, kinds: ['crash', 'loss'] }, keyedRng(seed), NODES),
     );
     const crashes = runs.map(
       ({ faults }) => faults.filter(({ fault }) => fault.type === 'crash').length,
@@ -131,7 +136,7 @@ function faultKey(fault: Fault): string {
   }
 }
 
-function swarmKind({ type }: Fault): SwarmKind {
+function randomFaultKind({ type }: Fault): RandomFaultKind {
   switch (type) {
     case 'partition':
     case 'heal':

@@ -1,7 +1,8 @@
 /**
- * Swarm testing with random fault profiles, after TigerBeetle's simulator, the VOPR. For each kind
- * of fault, one draw decides whether it is enabled in this run and further draws decide its
- * intensity. The result is plain data, like a script: a list of rules and timed faults.
+ * Random faults, which links store as the intervention `swarm`. They follow a random profile, after
+ * TigerBeetle's simulator, the VOPR. For each kind of fault, one draw decides whether it is enabled
+ * in this run and further draws decide its intensity. The result is plain data, like a script: a
+ * list of rules and timed faults.
  *
  * The VOPR's rates are per tick of an endless run. Our runs are short, so our rates are per run. An
  * enabled kind hits a node (or the network) up to about `MAX_FREQUENCY` times before `until`.
@@ -22,7 +23,7 @@ import type { Fault } from './faults.ts';
 import type { Rule } from './rules.ts';
 import type { RandomPartition } from './partitions.ts';
 
-export const SWARM_KINDS = [
+export const RANDOM_FAULT_KINDS = [
   'loss',
   'duplication',
   'reordering',
@@ -35,11 +36,11 @@ export const SWARM_KINDS = [
   'slowSync',
 ] as const;
 
-export type SwarmKind = (typeof SWARM_KINDS)[number];
+export type RandomFaultKind = (typeof RANDOM_FAULT_KINDS)[number];
 
-export interface Swarm {
+export interface RandomFaults {
   /** The kinds that may be enabled. */
-  readonly kinds: readonly SwarmKind[];
+  readonly kinds: readonly RandomFaultKind[];
   /** Probability that each kind is enabled. */
   readonly on: Ratio;
   /** Nodes that may be crashed, paused or partitioned. Defaults to all. */
@@ -48,7 +49,7 @@ export interface Swarm {
   readonly until: Micros;
 }
 
-export interface SwarmPlan {
+export interface FaultProfile {
   readonly rules: readonly Rule[];
   /** Sorted by time. */
   readonly faults: readonly TimedFault[];
@@ -65,14 +66,20 @@ interface TimedFault {
  */
 const MAX_FREQUENCY = 6;
 
-/** Draws a swarm's rules and faults for these nodes. */
-export function drawSwarm(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]): SwarmPlan {
+/** Draws the rules and the timed faults for these nodes. */
+export function drawFaultProfile(
+  asked: RandomFaults,
+  choices: Choices,
+  nodes: readonly NodeId[],
+): FaultProfile {
   const draw: Draw = (key, n) => choices.u32('swarm', key, n);
   const on = new Set(
-    SWARM_KINDS.filter((kind) => swarm.kinds.includes(kind) && isDrawHit(swarm.on, draw(kind, 0))),
+    RANDOM_FAULT_KINDS.filter(
+      (kind) => asked.kinds.includes(kind) && isDrawHit(asked.on, draw(kind, 0)),
+    ),
   );
-  const names = [...(swarm.nodes ?? nodes)].sort(compareNames);
-  const plan: SwarmContext = { swarm, draw, on, names };
+  const names = [...(asked.nodes ?? nodes)].sort(compareNames);
+  const plan: RandomFaultContext = { asked, draw, on, names };
   const faults = [
     ...(on.has('partition') ? partitions(plan, choices) : []),
     ...(on.has('clog') ? names.flatMap((node) => clogs(plan, node)) : []),
@@ -85,10 +92,10 @@ export function drawSwarm(swarm: Swarm, choices: Choices, nodes: readonly NodeId
 
 type Draw = (key: string, n: number) => number;
 
-interface SwarmContext {
-  readonly swarm: Swarm;
+interface RandomFaultContext {
+  readonly asked: RandomFaults;
   readonly draw: Draw;
-  readonly on: ReadonlySet<SwarmKind>;
+  readonly on: ReadonlySet<RandomFaultKind>;
   readonly names: readonly NodeId[];
 }
 
@@ -96,8 +103,8 @@ interface SwarmContext {
  * Intensities follow the VOPR's network: up to a third lost, up to half duplicated, and a mean
  * latency of 30 to 100 ms.
  */
-function networkRules({ on, draw }: SwarmContext): Rule[] {
-  const percent = (kind: SwarmKind, max: number) =>
+function networkRules({ on, draw }: RandomFaultContext): Rule[] {
+  const percent = (kind: RandomFaultKind, max: number) =>
     ratio(1 + uniformBelow(max, draw(kind, 1)), 100);
   const rules: Rule[] = [];
   if (on.has('loss')) rules.push({ type: 'loss', chance: percent('loss', 30) });
@@ -124,9 +131,9 @@ interface Episode {
 
 /**
  * Draws consecutive fault episodes. Their mean frequency and duration are drawn first. The last
- * episode ends no later than the swarm.
+ * episode ends no later than the random faults.
  */
-function drawEpisodes({ draw, swarm: { until } }: SwarmContext, key: string): Episode[] {
+function drawEpisodes({ draw, asked: { until } }: RandomFaultContext, key: string): Episode[] {
   const frequency = 1 + uniformBelow(MAX_FREQUENCY, draw(`${key} often`, 0));
   const gap = Math.floor(until / (frequency + 1));
   const meanDuration = Math.floor((gap * (1 + uniformBelow(4, draw(`${key} lasts`, 0)))) / 4);
@@ -155,7 +162,7 @@ function toTimedFaults(
   });
 }
 
-function partitions(plan: SwarmContext, choices: Choices): TimedFault[] {
+function partitions(plan: RandomFaultContext, choices: Choices): TimedFault[] {
   const { names, draw } = plan;
   const shapes = shapesFor(names.length);
   if (shapes.length === 0) return [];
@@ -179,7 +186,7 @@ function shapesFor(nodes: number): RandomPartition['shape'][] {
   return nodes === 3 ? small : [...small, 'majorityRing'];
 }
 
-function clogs(plan: SwarmContext, node: NodeId): TimedFault[] {
+function clogs(plan: RandomFaultContext, node: NodeId): TimedFault[] {
   return toTimedFaults(drawEpisodes(plan, `clog ${node}`), ({ n }) => {
     const out = uniformBelow(2, plan.draw(`clog ${node} way`, n)) === 0;
     const link = out ? { from: node } : { to: node };
@@ -191,7 +198,7 @@ function clogs(plan: SwarmContext, node: NodeId): TimedFault[] {
 }
 
 /** Crashes and pauses share a node's episodes, because a crashed process cannot be paused. */
-function crashesAndPauses(plan: SwarmContext, node: NodeId): TimedFault[] {
+function crashesAndPauses(plan: RandomFaultContext, node: NodeId): TimedFault[] {
   const { on, draw } = plan;
   const canCrash = on.has('crash');
   const canPause = on.has('pause');
@@ -212,8 +219,10 @@ function crashesAndPauses(plan: SwarmContext, node: NodeId): TimedFault[] {
   });
 }
 
-/** Draws an initial offset of up to 0.5 s, and a drift of up to 500 ppm until the swarm ends. */
-function clocks({ draw, swarm: { until } }: SwarmContext, node: NodeId): TimedFault[] {
+/**
+ * Draws an initial offset of up to 0.5 s, and a drift of up to 500 ppm until the random faults end.
+ */
+function clocks({ draw, asked: { until } }: RandomFaultContext, node: NodeId): TimedFault[] {
   const by = uniformBelow(ms(1000) + 1, draw(`clock ${node}`, 0)) - ms(500);
   const ppm = uniformBelow(1001, draw(`clock ${node}`, 1)) - 500;
   return [
@@ -223,7 +232,7 @@ function clocks({ draw, swarm: { until } }: SwarmContext, node: NodeId): TimedFa
   ];
 }
 
-function slowDisk({ draw, swarm: { until } }: SwarmContext, node: NodeId): TimedFault[] {
+function slowDisk({ draw, asked: { until } }: RandomFaultContext, node: NodeId): TimedFault[] {
   const low = uniformBetween({ low: 0, high: ms(5) }, draw(`slowSync ${node}`, 0));
   const more = uniformBetween({ low: 0, high: ms(45) }, draw(`slowSync ${node}`, 1));
   return [

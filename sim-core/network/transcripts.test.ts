@@ -9,7 +9,7 @@ import { transcript } from '../trace/words/transcript.ts';
 import { crash, heal, isolate, oneWay, partition, pause, restart, resume } from './faults.ts';
 import type { Fault } from './faults.ts';
 import type { LinkKind, Rule } from './rules.ts';
-import { SWARM_KINDS } from './random-faults.ts';
+import { RANDOM_FAULT_KINDS } from './random-faults.ts';
 import { pal } from './testing/pals.ts';
 
 const slow: Rule = { type: 'latency', latency: { shape: 'fixed', micros: ms(5) } };
@@ -192,7 +192,7 @@ const STORIES: Readonly<Record<string, TinyWorld>> = {
   }),
   swarm: {
     ...datagrams(busy, { rules: [slow] }),
-    interventions: [{ do: 'swarm', kinds: SWARM_KINDS, on: half, until: ms(60) }],
+    interventions: [{ do: 'swarm', kinds: RANDOM_FAULT_KINDS, on: half, until: ms(60) }],
     seed: 7,
   },
 

@@ -277,9 +277,9 @@ function findUnpredictableNodes(
   script: readonly ScriptedFault[],
   interventions: readonly Intervention[],
 ): 'all' | ReadonlySet<NodeId> {
-  const swarms = interventions.filter((one) => one.do === 'swarm');
-  if (swarms.some(({ nodes }) => nodes === undefined)) return 'all';
-  const nodes = new Set(swarms.flatMap((swarm) => swarm.nodes ?? []));
+  const randomFaults = interventions.filter((one) => one.do === 'swarm');
+  if (randomFaults.some(({ nodes }) => nodes === undefined)) return 'all';
+  const nodes = new Set(randomFaults.flatMap((one) => one.nodes ?? []));
   for (const one of script) {
     if ('crashAfter' in one) nodes.add(one.crashAfter.node);
     else if (one.fault.type === 'liveness') for (const node of one.fault.core) nodes.add(node);

@@ -25,6 +25,6 @@ export function fixParameters(scenario: Scenario, given: Settings): Result<Scena
 export function whyModelIgnoresFixed(scenario: Scenario, variant: string): string | null {
   const { lesson, fixed = {}, withParameters } = scenario;
   if (Object.keys(fixed).length === 0 || withParameters || isModelId(lesson.id)) return null;
-  if (!scenario.smallest?.(variant)) return null;
+  if (!scenario.minimalModel?.(variant)) return null;
   return `The minimal model of ${lesson.id} has no parameters. Use check to run seeds with them.`;
 }

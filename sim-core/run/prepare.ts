@@ -104,7 +104,7 @@ export function getConfiguration(
   scenario: Scenario,
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
 ): Configuration {
-  const model = scenario.smallest?.(variant, getParameters(scenario, { variant, parameters }));
+  const model = scenario.minimalModel?.(variant, getParameters(scenario, { variant, parameters }));
   if (model) return { config: model, isMinimalModel: true };
   const config = { ...buildCluster(scenario, { variant, parameters }), disabled: [] };
   return { config, isMinimalModel: false };

@@ -173,7 +173,7 @@ const scenario: Scenario = {
     variants: [{ id: 'any', title: '', ends: '', expect: {}, story: [] }],
   },
   build: (_, { questions = 0 }) => ({ ...cluster, nodes: gossips(['A', 'B', 'C'], questions) }),
-  smallest: () => ({ ...cluster, disabled: [] }),
+  minimalModel: () => ({ ...cluster, disabled: [] }),
 };
 
 const spec: RunSpec = {

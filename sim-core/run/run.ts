@@ -137,7 +137,7 @@ export function buildCluster(scenario: Scenario, spec: ClusterSpec): Cluster {
 /** Returns the minimal model, with the values that the spec's steps were found with. */
 export function getModelOfRun(scenario: Scenario, spec: ClusterSpec): MinimalModel | null {
   const parameters = getParameters(scenario, spec);
-  return scenario.smallest?.(spec.variant, parameters, getFixedParameters(spec)) ?? null;
+  return scenario.minimalModel?.(spec.variant, parameters, getFixedParameters(spec)) ?? null;
 }
 
 /** In a run of a protocol's model, the spec's parameters replace the `explore` values. */

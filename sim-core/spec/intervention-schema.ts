@@ -15,7 +15,7 @@ import {
 } from '../kernel/schedule/interventions.ts';
 import type { Pattern } from '../kernel/events/pattern.ts';
 import type { FlightEdit } from '../network/interventions.ts';
-import { SWARM_KINDS } from '../network/random-faults.ts';
+import { RANDOM_FAULT_KINDS } from '../network/random-faults.ts';
 import {
   MAX_MICROS,
   sequenceNumber,
@@ -135,8 +135,8 @@ export const scripted = {
   crashAfter: record('A crash after an effect', crashAfter),
 };
 
-const swarmKinds = z
-  .array(oneOf('A fault kind of a swarm', SWARM_KINDS), {
+const randomFaultKinds = z
+  .array(oneOf('A fault kind of a swarm', RANDOM_FAULT_KINDS), {
     error: 'The fault kinds of a swarm should be a list.',
   })
   .check(
@@ -267,7 +267,7 @@ const intervention = z.discriminatedUnion(
     record('A crash after an effect', { do: z.literal('crashAfter'), ...crashAfter }),
     record('A swarm', {
       do: z.literal('swarm'),
-      kinds: swarmKinds,
+      kinds: randomFaultKinds,
       on: ratio('The “on” of a swarm'),
       nodes: z.exactOptional(nodes('The nodes of a swarm')),
       until: micros('The end of a swarm'),

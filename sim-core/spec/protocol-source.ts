@@ -2,7 +2,7 @@
  * A protocol's source is one text: the protocol's own file and, if that imports other code, a last
  * line that carries this code as JSON in a comment (docs/reference/run-format.md).
  */
-import { utf8Length } from '../base/text/utf8.ts';
+import { utf8Length } from '../base/text/utf8-length.ts';
 
 /** Maximum size of a protocol's own file, in bytes of UTF-8. */
 const MAX_SOURCE_BYTES = 100_000;

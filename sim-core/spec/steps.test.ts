@@ -203,7 +203,7 @@ describe('untrusted steps', () => {
       ok: false,
       error: expect.stringContaining('names the unknown node “C”'),
     });
-    const without = { ...scenario, smallest: () => null };
+    const without = { ...scenario, minimalModel: () => null };
     const smallest = prepareRun([without], withSteps(spec, [], { smallest: true }));
     expect(smallest).toEqual({ ok: false, error: expect.stringContaining('has none') });
   });

@@ -257,8 +257,8 @@ const MAX_ORDERS = 1000;
 function withSingleClaim(scenario: Scenario, { violated, eager }: EveryOrder): Scenario {
   return {
     ...scenario,
-    smallest: (variant) => {
-      const cluster = scenario.smallest?.(variant);
+    minimalModel: (variant) => {
+      const cluster = scenario.minimalModel?.(variant);
       if (!cluster) return null;
       const claims = cluster.claims.filter(({ name }) => name === violated);
       return { ...cluster, claims, eager: [...(cluster.eager ?? []), ...eager] };

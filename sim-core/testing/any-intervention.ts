@@ -7,7 +7,7 @@ import type { TriggeredFault } from '../kernel/schedule/script.ts';
 import { EVENT_KINDS } from '../kernel/events/event.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
-import { SWARM_KINDS } from '../network/random-faults.ts';
+import { RANDOM_FAULT_KINDS } from '../network/random-faults.ts';
 import type { RandomPartition, Partition } from '../network/partitions.ts';
 import { MAX_RANGE_WIDTH } from '../spec/field-schemas.ts';
 
@@ -220,7 +220,7 @@ export const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
   }),
   sparseRecord<Intervention>({
     do: is('swarm'),
-    kinds: fc.shuffledSubarray([...SWARM_KINDS], { minLength: 1 }),
+    kinds: fc.shuffledSubarray([...RANDOM_FAULT_KINDS], { minLength: 1 }),
     on: ratio,
     nodes: maybe(names()),
     until: micros,

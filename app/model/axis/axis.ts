@@ -1,7 +1,10 @@
 /** Time axis types. A time scale maps a run's times and events to positions along the axis. */
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
 
-/** Axis ids: elastic time (`story`), physical time, event order and compressed time (`warped`). */
+/**
+ * The ids that links store: elastic time (`story`), physical time, event order and compressed time
+ * (`warped`).
+ */
 export const AXES = ['story', 'physical', 'logical', 'warped'] as const;
 export type Axis = (typeof AXES)[number];
 
@@ -20,7 +23,7 @@ export interface TimeScale {
   readonly breaks: readonly Break[];
   /** Smallest span that a view can show, in axis units. */
   readonly minSpan: number;
-  /** Present only on the Story axis. */
+  /** Present only on the Elastic axis. */
   readonly elastic?: Elasticity;
   toAxis(at: number): number;
   at(position: number): number;

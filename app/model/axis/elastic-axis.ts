@@ -1,6 +1,6 @@
 /**
- * The Story axis: elastic time (`elastic.ts`), solved for a run's figure. It is the only axis that
- * depends on more than the run's events, so whoever opens a run supplies its plan.
+ * The Elastic axis: elastic time (`solve-elastic.ts`), solved for a run's figure. It is the only
+ * axis that depends on more than the run's events, so whoever opens a run supplies its plan.
  */
 import type { Break, TimeScale, TimedRun } from './axis.ts';
 import { solveElastic, type ElasticProblem } from './solve-elastic.ts';
@@ -26,12 +26,12 @@ export function setStoryPlan(run: TimedRun, getPlan: () => StoryPlan | null): vo
 
 const ownScales = new WeakMap<TimedRun, () => TimeScale>();
 
-/** Gives a run without a figure another Story axis, such as a history's (`widened.ts`). */
-export function setStoryScale(run: TimedRun, createScale: () => TimeScale): void {
+/** Gives a run without a figure another Elastic axis, such as a history's (`widened.ts`). */
+export function setElasticScale(run: TimedRun, createScale: () => TimeScale): void {
   ownScales.set(run, createScale);
 }
 
-export function hasOwnStoryScale(run: TimedRun): boolean {
+export function hasOwnElasticScale(run: TimedRun): boolean {
   return ownScales.has(run);
 }
 
@@ -41,7 +41,7 @@ const MIN_DURATION = 500;
 const MAX_MIN_SPAN = 20;
 
 /** Without a plan, all events matter equally, which is the compressed axis. */
-export function createStoryScale(run: TimedRun): TimeScale {
+export function createElasticScale(run: TimedRun): TimeScale {
   const plan = plans.get(run)?.();
   if (!plan) return (ownScales.get(run) ?? createWarpedScale)(run);
   const { data, length, ends } = run;

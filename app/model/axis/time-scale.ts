@@ -20,7 +20,7 @@ import type { Axis, Break, TimeScale, TimedRun } from './axis.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { createLogicalScale } from './logical.ts';
 import { findIdlePeriods } from './idle-periods.ts';
-import { createStoryScale } from './elastic-axis.ts';
+import { createElasticScale } from './elastic-axis.ts';
 import { createWarpedScale } from './warped.ts';
 import { getWindow } from './window.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
@@ -44,7 +44,7 @@ export function getTimeScale(trace: TimedRun, axis: Axis = 'physical'): TimeScal
 }
 
 const SCALE_FACTORIES: Readonly<Record<Axis, (trace: TimedRun) => TimeScale>> = {
-  story: createStoryScale,
+  story: createElasticScale,
   physical: createPhysicalScale,
   logical: createLogicalScale,
   warped: createWarpedScale,

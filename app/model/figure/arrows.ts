@@ -7,7 +7,7 @@ import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { MAX_ARROWS, overlaps } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
 
-/** A message or call, with the times at which the Story axis draws its ends. */
+/** A message or call, with the times at which the Elastic axis draws its ends. */
 export interface TimedArrow extends TimeView {
   readonly span: MessageSpan;
   /** The tracks of the sender and the receiver. */

@@ -1,4 +1,4 @@
-/** The width in pixels that each part of a figure needs, as demands on the Story axis. */
+/** The width in pixels that each part of a figure needs, as demands on the Elastic axis. */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Demand } from '../axis/solve-elastic.ts';

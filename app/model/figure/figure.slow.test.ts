@@ -37,7 +37,7 @@ function measureWidth({ points }: Scene['arrows'][number]): number {
   return points.at(-1)!.x - points[0]!.x;
 }
 
-describe('the Story axis', () => {
+describe('the Elastic axis', () => {
   it.each([raft, locks])('keeps the order of events in $title', ({ trace }) => {
     const scale = getTimeScale(trace, 'story');
     for (let event = 1; event < trace.length; event++) {

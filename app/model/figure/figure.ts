@@ -33,7 +33,7 @@ export function getFigure(trace: Trace): Figure | null {
   return figures.get(trace)?.() ?? null;
 }
 
-/** Gives a run its figure and its Story axis. */
+/** Gives a run its figure and its Elastic axis. */
 export function attachFigure(run: FigureSource, options: DiagramOptions | null): void {
   const { trace, spans } = run;
   setFigure(trace, () => {

@@ -1,4 +1,4 @@
-/** The room that a selection needs on the Story axis. A folded message needs none. */
+/** The room that a selection needs on the Elastic axis. A folded message needs none. */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Demand } from '../axis/solve-elastic.ts';
 import type { TimeView } from '../axis/view.ts';

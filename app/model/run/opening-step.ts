@@ -97,7 +97,7 @@ const RUN_FIELDS: ReadonlySet<string> = new Set<keyof LinkView>([
 
 /** True if a link leaves the choice of the view to the page. */
 export function namesNoView(view: LinkView): boolean {
-  // The Story axis is the default, and that of every step.
+  // The Elastic axis is the default, and that of every step.
   const fields = Object.keys(view).filter((field) => field !== 'axis' || view.axis !== 'story');
   return !view.against?.apart && fields.every((field) => RUN_FIELDS.has(field));
 }

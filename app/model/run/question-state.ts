@@ -95,7 +95,7 @@ export function viewForAnswer(
   return fitWindow(range, getTimeScale(trace, axis));
 }
 
-/** The question shows at least this much of the past: units of the Story axis, or else events. */
+/** The question shows at least this much of the past: units of the Elastic axis, or else events. */
 const MIN_PAST = { units: 240, events: 30 } as const;
 /** If calls and faults leave room for fewer arrows, the question shows only the recent past. */
 const MIN_SPARE_ARROWS = 24;

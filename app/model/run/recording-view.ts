@@ -4,7 +4,7 @@ import { getContent, hasLogicalTime, STEP } from '../../../sim-core/trace/annota
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Axis } from '../axis/axis.ts';
-import { hasOwnStoryScale } from '../axis/elastic-axis.ts';
+import { hasOwnElasticScale } from '../axis/elastic-axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, getViewEnd, isWhole, type TimeView } from '../axis/view.ts';
 import { listKeys } from '../figure/bar-labels.ts';
@@ -64,7 +64,8 @@ export function arriveAtRecording(run: OpenRecording): RecordingView {
 export function showFailure(run: OpenRecording, verdict: DisplayVerdict): ViewChange {
   return ({ axis, view: shown }) => {
     const { claim, witness, culprit = 0 } = verdict;
-    if (hasOwnStoryScale(run.trace)) return frameFailure(run, verdict, chooseExcerpt(run, verdict));
+    if (hasOwnElasticScale(run.trace))
+      return frameFailure(run, verdict, chooseExcerpt(run, verdict));
     const view = revealEvents(run.trace, [...witness, culprit], {
       view: shown,
       axis,
@@ -94,7 +95,7 @@ export function setFilter(run: OpenRecording, filter: Filter | null): ViewChange
 
 function findStart(run: OpenRecording): Omit<RecordingView, 'at'> {
   const { trace } = run;
-  if (hasOwnStoryScale(trace)) return { axis: 'story', view: frame(trace, 0) };
+  if (hasOwnElasticScale(trace)) return { axis: 'story', view: frame(trace, 0) };
   const content = getContent(trace.data);
   if (content === 'log') return { axis: 'physical', view: findLogStart(trace) };
   if (content === 'spans') return { axis: 'physical', ...findSpanStart(run) };

@@ -18,7 +18,7 @@ it('zooms to the beats, with a margin, if they are a small part of a busy run', 
   expect(storyView.until - storyView.from).toBeLessThan(0.4 * long.trace.ends);
 });
 
-it('opens on the Story axis, or on true time if the lesson asks for it', () => {
+it('opens on the Elastic axis, or on true time if the lesson asks for it', () => {
   expect(arriveByLink(long, {}, true).player.axis).toBe('story');
   const lesson = { ...long.lesson, picture: { axis: 'physical' } } as const;
   expect(arriveByLink({ ...long, lesson } as OpenRun, {}, true).player.axis).toBe('physical');

@@ -26,7 +26,8 @@ export function fitWindow({ from, until }: TimeView, scale: TimeScale): TimeView
   const left = scale.toAxis(from);
   const right = scale.toAxis(until);
   const padding = (right - left) * PADDING;
-  // Only the Story axis has a margin inside the window, and only where the run leaves time for it.
+  // Only the Elastic axis has a margin inside the window, and only where the run leaves time for
+  // it.
   const hasMargins = scale.elastic?.isLinear === false;
   const padded = {
     from: hasMargins && from > 0 ? from : scale.at(left - padding),
@@ -55,7 +56,7 @@ export interface ViewRequest {
   readonly isNarrow: boolean;
 }
 
-/** Span of a close-up on the Story axis, as a fraction of the figure. */
+/** Span of a close-up on the Elastic axis, as a fraction of the figure. */
 const CLOSE_UP = 0.34;
 /** A view is too distant if it is wider than this multiple of the figure or of the close-up. */
 const MAX_DISTANCE = 1.3;

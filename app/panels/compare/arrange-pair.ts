@@ -122,7 +122,7 @@ export function divideWidth(pair: Runs, width: number) {
   return { width, gutter, logs: width < MIN_WIDTH.withLogs ? 0 : logs };
 }
 
-/** Returns the width that the Story axis of a frame is planned for. */
+/** Returns the width that the Elastic axis of a frame is planned for. */
 export function getPlotWidth({ width, gutter, logs }: PairLayout): number {
   return Math.max(100, width - gutter - logs);
 }

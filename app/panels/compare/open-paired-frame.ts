@@ -1,4 +1,4 @@
-/** A comparison's frame as the two diagrams draw it: over one window, on one Story axis. */
+/** A comparison's frame as the two diagrams draw it: over one window, on one Elastic axis. */
 import type { Instant } from '../../../sim-core/base/time.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';

@@ -62,7 +62,7 @@ it('requests the compared run with the shared fields, and adds it to the link', 
   expect(buildLink(run, player.getState()).view.against).toBeUndefined();
 });
 
-it('opens on both figures from the Story axis, and returns to its own figure', async () => {
+it('opens on both figures from the Elastic axis, and returns to its own figure', async () => {
   player.setState({ axis: 'story', view: { from: 0, until: 1000 }, at: 1000 });
   const done = compareWith({ variant: 'compare-and-swap' });
   requests[0]!.settle(ok(shownSample(requests[0]!.spec)));

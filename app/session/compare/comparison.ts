@@ -125,7 +125,7 @@ let pendingRequest: PendingRequest<RunPayload> | null = null;
 /** Edit history of each run while the other run is active. */
 const histories = new WeakMap<OpenRun, EditHistory>();
 
-/** On the Story axis and in a frame, a comparison starts and ends at the active run's figure. */
+/** On the Elastic axis and in a frame, a comparison starts and ends at the active run's figure. */
 function showOwnFigure(): void {
   const { run } = current.getState();
   const { axis, step } = player.getState();
@@ -135,7 +135,7 @@ function showOwnFigure(): void {
   player.setState(step === null ? changeFigure(view, run.trace) : overview);
 }
 
-/** A view of the active run's figure on the Story axis becomes a view of both figures. */
+/** A view of the active run's figure on the Elastic axis becomes a view of both figures. */
 function showComparedRun(against: OpenRun, choosesStep: boolean): void {
   const { run } = current.getState();
   const state = player.getState();

@@ -64,7 +64,7 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
   });
 });
 
-it('keeps a slope for the instant calls of both runs on the Story axis', () => {
+it('keeps a slope for the instant calls of both runs on the Elastic axis', () => {
   const { variants, seed } = sampleRun(LOCKS).lesson;
   const [run, against] = variants.map(({ id }) => sampleRun({ ...LOCKS, variant: id, seed }));
   const pair = getRunPair({ run: run!, against: against! }, START)!;

@@ -79,7 +79,7 @@ function mergePlans(pair: Omit<RunPair, 'looked'>): StoryPlan | null {
   };
 }
 
-/** Returns the shared Story axis, on which the run keeps the slopes of its own instant calls. */
+/** Returns the shared Elastic axis, on which the run keeps the slopes of its own instant calls. */
 export function createHalfScale(trace: Trace, ends: number, plan: StoryPlan): TimeScale {
   const run: TimedRun = { data: trace.data, length: trace.length, ends };
   const { spreadTimes } = getFigure(trace) ?? plan;

@@ -39,7 +39,7 @@ import {
 } from '../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 import { barBox, getBarLevel } from '../plot/row-layout.ts';
-import { hasOwnStoryScale } from '../../model/axis/elastic-axis.ts';
+import { hasOwnElasticScale } from '../../model/axis/elastic-axis.ts';
 import { getBarLabels } from '../../model/figure/bar-labels.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
@@ -213,7 +213,7 @@ function addLabels(
   if (drawing.furniture !== 'whole') return bars;
   const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
   if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
-  const isHistory = hasOwnStoryScale(drawing.traceIndex.trace);
+  const isHistory = hasOwnElasticScale(drawing.traceIndex.trace);
   const isCrowded =
     bars.length > MAX_LABELLED ||
     hasTooManyBars(drawing) ||

@@ -266,14 +266,14 @@ function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
 function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): EventSpot[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
   const { spanByEvent } = drawing.traceIndex;
-  // The Story axis hides a message with its dots.
-  const isStory = drawing.plot.timeScale.axis === 'story';
+  // The Elastic axis hides a message with its dots.
+  const isElastic = drawing.plot.timeScale.axis === 'story';
   const isHidden = (event: number): boolean => {
     const message = spanByEvent[event] ?? -1;
     return message >= 0 && isMessageHidden(drawing, message);
   };
   for (const event of events) {
-    if (isStory && isHidden(event)) continue;
+    if (isElastic && isHidden(event)) continue;
     const x = drawing.plot.xOf(event);
     const last = spots.at(-1);
     if (last && x - last.x < MERGE_DISTANCE) last.events.push(event);

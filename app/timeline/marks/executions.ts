@@ -142,7 +142,7 @@ function isSilentSkip(trace: Trace, event: number): boolean {
   );
 }
 
-/** True on the Story axis if the message that led to the event is hidden. */
+/** True on the Elastic axis if the message that led to the event is hidden. */
 function hasHiddenCause(drawing: Drawing, event: number): boolean {
   if (drawing.plot.timeScale.axis !== 'story') return false;
   return isMessageHidden(drawing, findMessageBehind(drawing.traceIndex, event));

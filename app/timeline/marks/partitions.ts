@@ -122,7 +122,7 @@ function paintGaps(brush: Brush, strip: Box, { arrows }: Arrows, palette: Palett
   }
 }
 
-/** On the Story axis, further partitions leave the room to the messages' labels. */
+/** On the Elastic axis, further partitions leave the room to the messages' labels. */
 const MAX_LABELS = 4;
 /** A caption of fewer characters would say nothing. */
 const MIN_CAPTION = 10;

@@ -10,7 +10,7 @@ import { relation, type LightCone } from '../../../sim-core/trace/causality.ts';
 import { getExecutions } from '../../model/trace-index/executions.ts';
 import { requestEvents } from '../../model/trace-index/requests.ts';
 import { LabelPlacer } from '../../model/canvas/label-placer.ts';
-import { hasOwnStoryScale } from '../../model/axis/elastic-axis.ts';
+import { hasOwnElasticScale } from '../../model/axis/elastic-axis.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { chooseFontSize } from './font-size.ts';
 import { Omissions } from './omissions.ts';
@@ -195,7 +195,7 @@ export function getEmphasis(drawing: Drawing, ...events: readonly number[]): Emp
   if (events.some((event) => marked.has(event) || request.has(event))) return 'lit';
   if (drawing.order !== null && drawing.cone === null) {
     // A history is read by its labels, so whatever the order omits stays legible.
-    return hasOwnStoryScale(drawing.traceIndex.trace) ? 'plain' : 'dim';
+    return hasOwnElasticScale(drawing.traceIndex.trace) ? 'plain' : 'dim';
   }
   // What two compared runs share is needed to read either of them, so only an edit dims it.
   if (differs !== null && drawing.previousRun !== null && drawing.cone === null) {

@@ -1,4 +1,4 @@
-/** Fixtures for the figure: numbered steps with captions, on the Story axis. */
+/** Fixtures for the figure: numbered steps with captions, on the Elastic axis. */
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { attachFigure } from '../../model/figure/figure.ts';

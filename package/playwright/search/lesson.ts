@@ -26,7 +26,7 @@ const ONLY_AT_REST =
 export function searchLesson(request: SearchRequest): SearchResult {
   const { scenario, spec, claims, states } = request;
   const omissions = whyNotModelChecked(scenario, spec.variant);
-  const model = scenario.smallest?.(spec.variant);
+  const model = scenario.minimalModel?.(spec.variant);
   const modelled = states === 0 ? [] : claims.filter((claim) => !omissions[claim]);
   const checked = model && modelled.length > 0 ? checkModel(request, model, modelled) : [];
   const evidence = sampleClaims(request).map((sampled): Evidence => {

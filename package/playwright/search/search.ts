@@ -106,7 +106,7 @@ function toRequest(run: TestRun, claims: readonly string[], options: SearchOptio
 function gatherEvidence(request: SearchRequest): SearchResult {
   const { scenario, spec } = request;
   if (spec.scenario === PROTOCOL_ID) return searchProtocol(request);
-  const modelled = scenario.smallest?.(spec.variant)?.derived?.parameters ?? {};
+  const modelled = scenario.minimalModel?.(spec.variant)?.derived?.parameters ?? {};
   const others = Object.keys(spec.parameters).filter((id) => spec.parameters[id] !== modelled[id]);
   if (others.length === 0) return searchLesson(request);
   const own = describeParameters(modelled);

@@ -36,7 +36,7 @@ export function createTrial(definition: PlayerScenario): Trial {
     lesson: createLesson(definition),
     family,
     build: (variant) => buildCluster(variant === 'late' ? 'late' : 'usual'),
-    ...(search ? { smallest: () => ({ ...buildCluster('smallest'), ...search }) } : {}),
+    ...(search ? { minimalModel: () => ({ ...buildCluster('smallest'), ...search }) } : {}),
   };
   return { scenario, variant: 'usual', late: 'late', hasOrders: search !== undefined };
 }

@@ -37,11 +37,11 @@ export function defineScenario(
   };
 }
 
-function deferBuilds(get: () => Scenario): Pick<Scenario, 'build' | 'smallest'> {
+function deferBuilds(get: () => Scenario): Pick<Scenario, 'build' | 'minimalModel'> {
   return {
     build: (...args) => get().build(...args),
-    smallest(...args) {
-      const model = get().smallest?.(...args);
+    minimalModel(...args) {
+      const model = get().minimalModel?.(...args);
       return model ? withoutRestClaims(model) : null;
     },
   };

@@ -1,6 +1,7 @@
 /**
- * Random faults for long timed runs. A run is a series of windows. Each window is either a swarm
- * (`network/random-faults.ts`) or a period in which single links fail and recover in quick succession.
+ * Random faults for long timed runs. A run is a series of windows. Each window is either a fault
+ * profile (`network/random-faults.ts`) or a period in which single links fail and recover in quick
+ * succession.
  */
 import type { Choices } from '../../../sim-core/base/random/choices.ts';
 import { ratio, uniformBelow } from '../../../sim-core/base/random/integers.ts';
@@ -9,7 +10,7 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import { at, type FaultDrawer, type TimedFault } from '../../../sim-core/kernel/schedule/script.ts';
 import { crash, heal, oneWay, restart, type Fault } from '../../../sim-core/network/faults.ts';
 import type { Rule } from '../../../sim-core/network/rules.ts';
-import { drawSwarm, type SwarmKind } from '../../../sim-core/network/random-faults.ts';
+import { drawFaultProfile, type RandomFaultKind } from '../../../sim-core/network/random-faults.ts';
 
 type Link = readonly [NodeId, NodeId];
 
@@ -22,7 +23,7 @@ export interface FaultPlan {
   readonly window: Micros;
 }
 
-const NETWORK_FAULTS: readonly SwarmKind[] = [
+const NETWORK_FAULTS: readonly RandomFaultKind[] = [
   'loss',
   'duplication',
   'reordering',
@@ -35,20 +36,20 @@ export function randomFaults(plan: FaultPlan): FaultDrawer {
   return (choices) =>
     Array.from({ length: plan.windows }, (_, n) => n).flatMap((n) => {
       const own: Choices = { u32: (domain, key, i) => choices.u32(domain, `${n} ${key}`, i) };
-      const isSwarm = uniformBelow(2, own.u32('swarm', 'window', 0)) === 0;
-      const faults = isSwarm ? drawSwarmWindow(plan, own) : drawFlappingLinks(plan, own);
+      const isRandom = uniformBelow(2, own.u32('swarm', 'window', 0)) === 0;
+      const faults = isRandom ? drawProfileWindow(plan, own) : drawFlappingLinks(plan, own);
       return faults.map((one) => at(n * plan.window + one.at, one.fault));
     });
 }
 
-function drawSwarmWindow(plan: FaultPlan, choices: Choices): readonly TimedFault[] {
+function drawProfileWindow(plan: FaultPlan, choices: Choices): readonly TimedFault[] {
   const { nodes, mortal } = plan;
   const common = { on: ratio(1, 3), until: plan.window - 1 };
-  const network = drawSwarm({ ...common, kinds: NETWORK_FAULTS }, choices, nodes);
+  const network = drawFaultProfile({ ...common, kinds: NETWORK_FAULTS }, choices, nodes);
   return [
     at(0, { type: 'weather', rules: network.rules.flatMap((rule) => onFailingLinks(plan, rule)) }),
     ...network.faults,
-    ...drawSwarm({ ...common, kinds: ['crash'] }, choices, mortal).faults,
+    ...drawFaultProfile({ ...common, kinds: ['crash'] }, choices, mortal).faults,
     at(common.until, { type: 'weather', rules: [] }),
   ];
 }

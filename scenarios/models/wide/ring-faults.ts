@@ -12,7 +12,7 @@ import {
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import { crash, heal, partition, restart } from '../../../sim-core/network/faults.ts';
 import type { Rule } from '../../../sim-core/network/rules.ts';
-import { drawSwarm } from '../../../sim-core/network/random-faults.ts';
+import { drawFaultProfile } from '../../../sim-core/network/random-faults.ts';
 import {
   resumedMeetsUnsynchronised,
   stoppedBeforePhase2,
@@ -54,7 +54,7 @@ interface Setup {
   readonly repairs?: RingOptions['repairs'];
   /** Adds the claims that leases stop a dropped member. They assume that no member pauses. */
   readonly checksLeases?: true;
-  /** Replaces the swarms and the flapping links. */
+  /** Replaces the random faults and the flapping links. */
   readonly drawFaults?: FaultDrawer;
   /** Defaults to `LONG_DELAYS`. */
   readonly delays?: readonly Rule[];
@@ -119,7 +119,7 @@ function build({ repairs, checksLeases, drawFaults, delays = [LONG_DELAYS] }: Se
     script: [],
     drawFaults: (choices) => [
       ...addDelays(draw(choices), delays),
-      ...drawSwarm(pauses, choices, pausing).faults,
+      ...drawFaultProfile(pauses, choices, pausing).faults,
     ],
     claims: [
       ...(checksLeases ? [twoMemberListsAtWork(), stoppedBeforePhase2()] : []),

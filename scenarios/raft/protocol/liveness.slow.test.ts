@@ -1,5 +1,5 @@
 /**
- * Liveness mode. Five servers suffer a swarm of faults. Then a core of three servers and the client
+ * Liveness mode. Five servers suffer random faults. Then a core of three servers and the client
  * is healed, while all other faults remain. From then on there must be a leader, and every command
  * must get a reply in time.
  *
@@ -14,14 +14,14 @@ import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
 import type { Intervention } from '../../../sim-core/kernel/schedule/interventions.ts';
 import type { Recorder } from '../../../sim-core/kernel/events/recorder.ts';
 import { standardStepper } from '../../../sim-core/kernel/parts/stepper.ts';
-import { SWARM_KINDS } from '../../../sim-core/network/random-faults.ts';
+import { RANDOM_FAULT_KINDS } from '../../../sim-core/network/random-faults.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import type { Cluster } from '../../../sim-core/lesson/scenario.ts';
 import { safety } from './claims/claims.ts';
 import { counter, raftClient, raftServer, type RaftOptions } from './index.ts';
 
 const RUNS = 50;
-/** The core is healed while the swarm, which would last until the end, is still active. */
+/** The core is healed while the random faults, which would last until the end, are still active. */
 const HEALED = ms(2000);
 const CONVERGED = ms(4000);
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -29,7 +29,7 @@ const CORE = ['S2', 'S4', 'S5', 'C'];
 
 const swarm = {
   do: 'swarm',
-  kinds: SWARM_KINDS.filter((kind) => kind !== 'partition' && kind !== 'clog'),
+  kinds: RANDOM_FAULT_KINDS.filter((kind) => kind !== 'partition' && kind !== 'clog'),
   on: ratio(2, 3),
   until: CONVERGED,
 } as const;
@@ -52,7 +52,7 @@ it('without a healed core, some swarms leave no server able to reply', () => {
 });
 
 it('does not converge if a server that receives nothing deposes every leader', () => {
-  const withPartitions = { ...swarm, kinds: SWARM_KINDS };
+  const withPartitions = { ...swarm, kinds: RANDOM_FAULT_KINDS };
   const runs = seeds(RUNS).map((seed) => runWith(seed, [withPartitions, healed]));
   const silent = runs.filter(({ answers }) => answers === 0);
   expect(silent.length).toBeGreaterThan(0);
@@ -61,7 +61,7 @@ it('does not converge if a server that receives nothing deposes every leader', (
 });
 
 it('keeps its leader under every partition with PreVote and CheckQuorum', () => {
-  const withPartitions = { ...swarm, kinds: SWARM_KINDS };
+  const withPartitions = { ...swarm, kinds: RANDOM_FAULT_KINDS };
   const deposed = (cluster: Cluster) =>
     seeds(RUNS).filter((seed) => {
       return runWith(seed, [withPartitions, healed], cluster).deposed > 0;

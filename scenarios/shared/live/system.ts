@@ -112,8 +112,7 @@ export function toScenario(system: LiveSystem): Scenario {
       };
     },
     findError: (_variant, _parameters, texts = {}) => system.findError?.(texts) ?? null,
-    whyNoSmallest:
-      'A live cluster does nothing until it gets commands, which a search never gives.',
+    whyNoModel: 'A live cluster does nothing until it gets commands, which a search never gives.',
   };
 }
 

@@ -17,7 +17,7 @@ import {
   restart,
   resume,
 } from '../../../sim-core/network/faults.ts';
-import { SWARM_KINDS } from '../../../sim-core/network/random-faults.ts';
+import { RANDOM_FAULT_KINDS } from '../../../sim-core/network/random-faults.ts';
 import type { Fault, Intervention, MessageName, Rule } from '../../../sim-core/spec/spec.ts';
 import { getDescriptor } from '../../../sim-core/trace/faults/descriptors.ts';
 import type { Picker } from './pick.ts';
@@ -156,7 +156,7 @@ function listNetworkEdits(nodes: readonly NodeId[], target: Target, pick: Picker
     inject(target, { type: 'swizzle', nodes, over: by }),
     inject(target, conditions),
     inject(target, conditions, { type: 'weather', rules: [] }),
-    [{ do: 'swarm', kinds: [pick(SWARM_KINDS)], on: ratio(1, 1), until: at + by }],
+    [{ do: 'swarm', kinds: [pick(RANDOM_FAULT_KINDS)], on: ratio(1, 1), until: at + by }],
   ];
 }
 

@@ -1,12 +1,12 @@
 /**
  * Random faults and edits that a user could add to a run: timed faults, event-triggered faults,
- * crashes between effects, swarms, and edits to messages and timers. Targets come from the unedited
- * run, so that most faults and edits take effect.
+ * crashes between effects, random faults, and edits to messages and timers. Targets come from the
+ * unedited run, so that most faults and edits take effect.
  */
 import { ratio } from '../../../sim-core/base/random/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
-import { SWARM_KINDS } from '../../../sim-core/network/random-faults.ts';
+import { RANDOM_FAULT_KINDS } from '../../../sim-core/network/random-faults.ts';
 import { FROZEN_CLOCK_PPM, THAT_NODE } from '../../../sim-core/network/faults.ts';
 import type {
   Fault,
@@ -91,8 +91,8 @@ function editTimer({ timers, ends }: RunContents, pick: Picker): Intervention[] 
 }
 
 function swarm({ ends }: RunContents, pick: Picker): Intervention[] {
-  const subset = SWARM_KINDS.filter(() => pick([true, false]));
-  const kinds = subset.length > 0 ? subset : [pick(SWARM_KINDS)];
+  const subset = RANDOM_FAULT_KINDS.filter(() => pick([true, false]));
+  const kinds = subset.length > 0 ? subset : [pick(RANDOM_FAULT_KINDS)];
   const on = ratio(1 + pick.below(4), 4);
   return [{ do: 'swarm', kinds, on, until: 1 + pick.below(ends + 1) }];
 }

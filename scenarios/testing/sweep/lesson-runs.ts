@@ -39,12 +39,13 @@ export class LessonRuns {
   private readonly cache = new Map<string, unknown>();
 
   constructor(original: Scenario) {
-    const { build, smallest } = original;
+    const { build, minimalModel } = original;
     this.scenario = {
       ...original,
       build: (...args) => this.memoize(['build', args], () => build(...args)),
-      ...(smallest && {
-        smallest: (...args) => this.memoize(['smallest', args], () => smallest(...args)),
+      ...(minimalModel && {
+        minimalModel: (...args) =>
+          this.memoize(['minimalModel', args], () => minimalModel(...args)),
       }),
     };
   }

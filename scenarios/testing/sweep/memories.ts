@@ -45,7 +45,7 @@ export function checkMemories(scenario: Scenario, runs: LessonRuns): void {
   it('memories: every claim declares one, or that it depends on time', () => {
     const claims = scenario.lesson.variants.flatMap(({ id }) => [
       ...buildCluster(scenario, { variant: id, parameters: {} }).claims,
-      ...(scenario.smallest?.(id)?.claims ?? []),
+      ...(scenario.minimalModel?.(id)?.claims ?? []),
     ]);
     expect(claims.filter(lacksMemory).map(({ name }) => name)).toEqual([]);
   });
@@ -67,10 +67,10 @@ export function checkMemories(scenario: Scenario, runs: LessonRuns): void {
     }
     expect(checker.listUnviolated(variant)).toEqual([]);
 
-    const smallest = scenario.smallest?.(variant.id);
-    if (!smallest) return;
-    const small = new MemoryCheckerHarness(smallest);
-    const limits = { ...getLimits(smallest), eager: () => false };
+    const model = scenario.minimalModel?.(variant.id);
+    if (!model) return;
+    const small = new MemoryCheckerHarness(model);
+    const limits = { ...getLimits(model), eager: () => false };
     for (let run = 0; run < 3 * RUNS; run++) {
       let steps = 0;
       const order = createScheduler((of) => (steps++ < MAX_STEPS ? pick.below(of) : null), limits);
@@ -82,7 +82,7 @@ export function checkMemories(scenario: Scenario, runs: LessonRuns): void {
   it.each(isDeep(scenario.lesson.id) ? searched : searched.slice(0, 1))(
     'memories: a search finds the same with all events: %s',
     (variant) => {
-      const config = scenario.smallest!(variant)!;
+      const config = scenario.minimalModel!(variant)!;
       for (const claim of config.claims) {
         if (typeof claim.memory !== 'object' || claim.predicate) continue;
         const byEvents = searchStates({

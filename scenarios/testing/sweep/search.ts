@@ -32,8 +32,8 @@ export function checkSearch(scenario: Scenario): void {
     // A stored doubt depends on the other variants' searches, so doubts are not compared.
     it.each(small)('search: equals the stored result: %s', (variant) => {
       const { doubts: _, ...stored } = searched![variant]!;
-      const smallest = (id: string) => (id === variant ? scenario.smallest!(id) : null);
-      expect(searchLesson({ ...scenario, smallest })).toMatchObject({
+      const minimalModel = (id: string) => (id === variant ? scenario.minimalModel!(id) : null);
+      expect(searchLesson({ ...scenario, minimalModel })).toMatchObject({
         searched: { [variant]: stored },
         differences: [],
       });
@@ -42,7 +42,7 @@ export function checkSearch(scenario: Scenario): void {
 
   const replayed = isDeep(lesson.id) ? variants : variants.slice(0, 1);
   it.each(replayed)('counterexamples: replay as real runs: %s', (variant) => {
-    const config = scenario.smallest!(variant)!;
+    const config = scenario.minimalModel!(variant)!;
     const options = { seed: 1, endsAtViolation: true, depth: 12 };
     const report = searchAll(config, { ...options, symmetry: true });
     for (const { claim, steps } of report.findings.filter((one) => one.outcome === 'violated')) {
@@ -75,7 +75,7 @@ export function checkSearch(scenario: Scenario): void {
     'reference search: agrees under every kind of fault: %s',
     (variant) => {
       const budgets = { crashes: 1, losses: 1, duplicates: 1, partitions: 1 };
-      expectSameAsReference(scenario.smallest!(variant)!, budgets, 120);
+      expectSameAsReference(scenario.minimalModel!(variant)!, budgets, 120);
     },
   );
 }
@@ -90,8 +90,8 @@ export function checkAllOrders(scenario: Scenario): void {
 }
 
 /** Lists the variants that have a minimal model. */
-export function listModelVariants({ lesson, smallest }: Scenario): string[] {
-  return lesson.variants.map(({ id }) => id).filter((id) => smallest?.(id));
+export function listModelVariants({ lesson, minimalModel }: Scenario): string[] {
+  return lesson.variants.map(({ id }) => id).filter((id) => minimalModel?.(id));
 }
 
 export function expectSameAsReference(

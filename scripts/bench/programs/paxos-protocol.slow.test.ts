@@ -9,7 +9,7 @@ test.each([false, true])(
   (symmetry) => {
     const source = readFileSync(new URL('./paxos-protocol.ts', import.meta.url), 'utf8');
     const scenario = loadTrustedScenario(source);
-    const model = scenario.ok ? scenario.value.smallest?.('main') : null;
+    const model = scenario.ok ? scenario.value.minimalModel?.('main') : null;
     if (!model) throw new Error('The protocol should have a model.');
     const { states, steps, widths, findings } = searchAll(model, { symmetry });
     const builtIn = searchAll(paxos.build('keeps-promises'), { symmetry });

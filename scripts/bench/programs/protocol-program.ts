@@ -33,7 +33,7 @@ function compare(unit: string, task: (model: MinimalModel) => number): Figures {
   };
   const rounds = Array.from({ length: ROUNDS.warmUp + ROUNDS.timed }, () => ({
     builtIn: measure(paxos.build(paxos.variants[0].id)),
-    written: measure(scenario.ok ? scenario.value.smallest?.('main') : null),
+    written: measure(scenario.ok ? scenario.value.minimalModel?.('main') : null),
   })).slice(ROUNDS.warmUp);
   return {
     [`protocol.paxos.${unit}`]: median(rounds.map(({ written }) => written)),

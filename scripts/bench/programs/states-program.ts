@@ -72,9 +72,9 @@ function benchLessons(): Figures {
   };
 }
 
-function searchViolations({ lesson, smallest }: Scenario) {
+function searchViolations({ lesson, minimalModel }: Scenario) {
   return lesson.variants.flatMap(({ id, expect }) => {
-    const config = smallest?.(id);
+    const config = minimalModel?.(id);
     if (!config) return [];
     const races = config.claims.filter(({ name }) => (expect[name]?.is ?? 'holds') !== 'holds');
     return races.map(({ name }) => {

@@ -46,7 +46,7 @@ function benchSwarm(name: string, model: MinimalModel, more: Partial<SwarmOption
 
 function getFixedModel(scenarios: readonly Scenario[], id: string): MinimalModel {
   const scenario = scenarios.find(({ lesson }) => lesson.id === id);
-  const model = scenario?.smallest?.(scenario.lesson.fix?.variant ?? '');
+  const model = scenario?.minimalModel?.(scenario.lesson.fix?.variant ?? '');
   if (!model) throw new Error(`The fixed variant of ${id} should have a minimal model.`);
   return model;
 }

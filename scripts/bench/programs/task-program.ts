@@ -72,7 +72,7 @@ function timeCheck(task: Extract<Task, { do: 'check' }>): TaskResult {
 
 function timeSearch({ scenario, variant, budgets, depth }: FaultSearch): TaskResult {
   const elapsed = cpuStopwatch();
-  const model = getScenario(scenario).smallest?.(variant);
+  const model = getScenario(scenario).minimalModel?.(variant);
   if (!model) throw new Error(`${scenario}, ${variant} has no minimal model.`);
   const options = depth === undefined ? { budgets } : { budgets, depth };
   const { reach, states, widths, findings } = searchAll(model, options);

@@ -151,7 +151,7 @@ function assemble(
     lesson,
     build: (variant, parameters) => createCluster(wrap(unwrap(find(variant, parameters))), tracer),
     ...(always && { fixed: always }),
-    smallest: (variant, _, fixed = always) => ({
+    minimalModel: (variant, _, fixed = always) => ({
       ...createModel(wrap(unwrap(find(variant, 'explore', fixed))), tracer),
       ...(fixed && { fixed }),
       forSeeds: () => createModel(wrap(unwrap(find(variant, {}, fixed))), tracer),
@@ -214,8 +214,8 @@ function withOperationsClaim(
     ...scenario,
     build: (variant, parameters, texts) =>
       watch(scenario.build(variant, parameters, texts), getBuild(variant, parameters)),
-    smallest(variant) {
-      const model = scenario.smallest?.(variant) ?? null;
+    minimalModel(variant) {
+      const model = scenario.minimalModel?.(variant) ?? null;
       return model && watch(model, getBuild(variant, 'explore'));
     },
   };

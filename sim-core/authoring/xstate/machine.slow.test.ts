@@ -44,7 +44,7 @@ function listNotes(source: string, withTimes = false): string[] {
 }
 
 function search(scenario: Scenario, variant = 'main', symmetry = true) {
-  const model = scenario.smallest?.(variant);
+  const model = scenario.minimalModel?.(variant);
   if (!model) throw new Error('A protocol has a model.');
   return searchAll(model, { symmetry });
 }

@@ -38,7 +38,7 @@ export function checkInterleavings(
   variant: string,
   most: number,
 ): InterleavingResults {
-  const model = scenario.smallest?.(variant) ?? null;
+  const model = scenario.minimalModel?.(variant) ?? null;
   assert(
     model !== null && !model.onlyStates,
     'the minimal model must have finitely many interleavings',
@@ -76,7 +76,7 @@ export function checkInterleavings(
 
 /** True if the variant has a minimal model whose interleavings can all be tried. */
 export function canEnumerate(scenario: Scenario, variant: string): boolean {
-  const model = scenario.smallest?.(variant) ?? null;
+  const model = scenario.minimalModel?.(variant) ?? null;
   return model !== null && !model.onlyStates;
 }
 

@@ -37,7 +37,7 @@ const MAX_BYTES = 64 * MEGABYTE;
  * Measures the variant's minimal model or, if it has none, the lesson as the spec configures it.
  */
 export function measureCoverage(scenario: Scenario, spec: Pick<RunSpec, 'variant' | 'parameters'>) {
-  const model = scenario.smallest?.(spec.variant, getParameters(scenario, spec));
+  const model = scenario.minimalModel?.(spec.variant, getParameters(scenario, spec));
   return model ? measureModelCoverage(model) : trackCoverage(buildCluster(scenario, spec), null);
 }
 

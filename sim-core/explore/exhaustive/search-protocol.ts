@@ -55,7 +55,7 @@ export function describeFindings(
 }
 
 export function getModel(scenario: Scenario, variant: string): MinimalModel {
-  const model = scenario.smallest?.(variant);
+  const model = scenario.minimalModel?.(variant);
   assert(model !== undefined && model !== null, 'every variant of a protocol has a model');
   return model;
 }

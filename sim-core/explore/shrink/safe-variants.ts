@@ -26,7 +26,7 @@ export function findSafeVariants(scenario: Scenario, spec: RunSpec, claim: strin
   // Nobody has shown that a user's other variants are safe. They may have the same bug.
   if (scenario.lesson.id === PROTOCOL_ID) return [];
   const others = scenario.lesson.variants.filter(({ id, expect }) => {
-    const isAvailable = !findSteps(spec)?.smallest || scenario.smallest?.(id);
+    const isAvailable = !findSteps(spec)?.smallest || scenario.minimalModel?.(id);
     return id !== spec.variant && expect[claim]?.is === 'holds' && isAvailable;
   });
   const rank = ({ id }: { readonly id: string }) => (isSafe(scenario.lesson, id) ? 0 : 1);

@@ -5,7 +5,7 @@ import type { NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Command, Fault } from '../../network/faults.ts';
 import type { NetworkIntervention } from '../../network/interventions.ts';
-import type { Swarm } from '../../network/random-faults.ts';
+import type { RandomFaults } from '../../network/random-faults.ts';
 import type { CrashAfter, TriggeredFault } from './script.ts';
 
 /** Identifies the n-th setting (from 0) of a delayed transition or a keyed timer. */
@@ -74,7 +74,7 @@ export type Intervention =
   | ({ readonly do: 'when' } & TriggeredFault)
   | ({ readonly do: 'crashAfter' } & CrashAfter)
   /** Random faults. The kinds are drawn first, then their intensities. */
-  | ({ readonly do: 'swarm' } & Swarm)
+  | ({ readonly do: 'swarm' } & RandomFaults)
   /** Turns off the lesson's own faults (`run/own-faults.ts`). */
   | { readonly do: 'noFaults' }
   | Draws

@@ -7,7 +7,7 @@ import { ratio } from '../../base/random/integers.ts';
 import { MAX_SEED } from '../../base/random/rng.ts';
 import type { Fault } from '../../network/faults.ts';
 import type { Rule, WhenFull } from '../../network/rules.ts';
-import { SWARM_KINDS } from '../../network/random-faults.ts';
+import { RANDOM_FAULT_KINDS } from '../../network/random-faults.ts';
 import type { TinyWorld } from '../../testing/tiny.ts';
 import { anyNetwork } from '../../testing/gossip.ts';
 import type { Intervention, TimerName } from '../schedule/interventions.ts';
@@ -193,13 +193,13 @@ const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
     .map(([a, b]) => ({ do: 'collide' as const, timers: [tickTimer('A', a), tickTimer('B', b)] })),
   fc.record({
     do: fc.constant('swarm' as const),
-    kinds: fc.shuffledSubarray([...SWARM_KINDS], { minLength: 1 }),
+    kinds: fc.shuffledSubarray([...RANDOM_FAULT_KINDS], { minLength: 1 }),
     on: fc.constant(ratio(2, 3)),
     until: micros.map((until) => until + 1),
   }),
 ) as fc.Arbitrary<Intervention>;
 
-/** Faulty worlds with swarms and interventions on messages and timers. */
+/** Faulty worlds with random faults and interventions on messages and timers. */
 export function anyEditedWorld(): fc.Arbitrary<TinyWorld> {
   return fc
     .tuple(anyFaultyWorld(), fc.array(anyIntervention, { minLength: 1, maxLength: 5 }))

@@ -2,7 +2,7 @@
 import { dropExact, EXACT_FIELD } from '../../conventions/exact.ts';
 import { canonical } from '../../base/json.ts';
 import { later, type Instant } from '../../base/time.ts';
-import { utf8Length } from '../../base/text/utf8.ts';
+import { utf8Length } from '../../base/text/utf8-length.ts';
 import { drawOffset, drawTravelTime, transmissionTime } from '../../network/delivery-outcome.ts';
 import { draft, record } from './emit.ts';
 import { scheduleArrival } from './flights.ts';

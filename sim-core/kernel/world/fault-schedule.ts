@@ -1,5 +1,5 @@
 /**
- * Fault scheduling. It combines the scenario's script, the faults that swarms drew and the user's
+ * Fault scheduling. It combines the scenario's script, the random faults and the user's
  * interventions. Each is added to the event queue at a fixed time or when an event triggers it.
  * `inject-fault.ts` applies the faults.
  */
@@ -259,14 +259,14 @@ function rename(data: unknown, name: (one: NodeId) => NodeId): unknown {
   );
 }
 
-/** Schedules the removal of a swarm's network rules. */
-export function scheduleSwarmEnd(
+/** Schedules the removal of a fault profile's network rules. */
+export function scheduleRandomFaultsEnd(
   world: World,
   { rules, until }: { readonly rules: readonly Rule[]; readonly until: Micros },
   n: number,
 ): void {
   if (rules.length === 0) return;
   const seq = world.faultSchedule.timed.length + world.faultSchedule.timedInterventions.length + n;
-  const action = { happens: 'swarmEnd', rules, name: `swarm end ${n}` } as const;
+  const action = { happens: 'randomFaultsEnd', rules, name: `swarm end ${n}` } as const;
   enqueue(world, action, { at: later(START, until), seq, name: '' });
 }

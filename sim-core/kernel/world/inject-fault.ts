@@ -24,17 +24,18 @@ import { clogsChanged, editFlight, healCore, rulesChanged, partitionsHealed } fr
 import type { NodeState, PartState, World } from './world.ts';
 
 /**
- * Rebuilds the active rules from the network conditions, the swarms and the network's own rules.
+ * Rebuilds the active rules from the network conditions, the random faults and the network's own
+ * rules.
  */
 export function rebuildRules(world: World): void {
-  world.rules = [...world.weather, ...world.swarms.flat(), ...world.spec.network.rules];
+  world.rules = [...world.weather, ...world.profileRules.flat(), ...world.spec.network.rules];
   rulesChanged(world);
 }
 
-/** Removes a swarm's network rules. Does nothing in liveness mode. */
-export function endSwarm(world: World, rules: readonly Rule[]): void {
+/** Removes a fault profile's network rules. Does nothing in liveness mode. */
+export function endRandomFaults(world: World, rules: readonly Rule[]): void {
   if (world.core !== null) return;
-  world.swarms = world.swarms.filter((one) => one !== rules);
+  world.profileRules = world.profileRules.filter((one) => one !== rules);
   emit(world, 'weather', { cause: -1, data: { rules: world.weather as unknown as LooseJson } });
   rebuildRules(world);
 }

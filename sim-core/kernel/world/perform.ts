@@ -13,7 +13,7 @@ import type { ChosenOutcome } from '../schedule/scheduler.ts';
 import { runWokenThreads, completeService } from './reactor.ts';
 import { recordSystem } from './record-state.ts';
 import { isCrashAllowed, scheduleTriggered } from './fault-schedule.ts';
-import { endSwarm, intervene, injectFault } from './inject-fault.ts';
+import { endRandomFaults, intervene, injectFault } from './inject-fault.ts';
 import { fireTimer, type TimerSlot } from './timers.ts';
 import { connect, onStallTimeout, type ConnectionTimer } from './connections.ts';
 import { messageName, type Flight } from './links.ts';
@@ -31,7 +31,7 @@ export type PendingAction =
   | ConnectionTimer
   | PendingFault
   | TimedIntervention
-  | SwarmEnd;
+  | RandomFaultsEnd;
 
 /** A supervisor's restart of a process that exited. */
 interface PendingRespawn {
@@ -70,9 +70,9 @@ export interface TimedIntervention {
   readonly name: string;
 }
 
-/** The end of a swarm. */
-interface SwarmEnd {
-  readonly happens: 'swarmEnd';
+/** The end of random faults. */
+interface RandomFaultsEnd {
+  readonly happens: 'randomFaultsEnd';
   readonly rules: readonly Rule[];
   readonly name: string;
 }
@@ -113,8 +113,8 @@ export function perform(world: World, action: PendingAction): void {
     case 'intervention':
       intervene(world, action.intervention);
       break;
-    case 'swarmEnd':
-      endSwarm(world, action.rules);
+    case 'randomFaultsEnd':
+      endRandomFaults(world, action.rules);
       break;
     default:
       unreachable(action);

@@ -105,11 +105,11 @@ export interface World {
   partitions: readonly Partition[];
   /** Clogged links. */
   clogs: readonly LinkFilter[];
-  /** Active rules: the current network conditions, then swarms, then the network's own. */
+  /** Active rules: the current network conditions, then random faults, then the network's own. */
   rules: readonly Rule[];
   weather: readonly Rule[];
-  /** The rules of each active swarm. */
-  swarms: readonly (readonly Rule[])[];
+  /** The rules of each active fault profile. */
+  profileRules: readonly (readonly Rule[])[];
   /** The healed nodes in liveness mode, during which no more faults are injected. */
   core: readonly NodeId[] | null;
   now: Instant;

@@ -62,7 +62,7 @@ export function describeIntervention(
     case 'noFaults':
       return 'the declared faults are off';
     case 'swarm':
-      return describeSwarm(one);
+      return describeRandomFaults(one);
     case 'steps':
       return describeStepList(one);
     case 'fault':
@@ -165,7 +165,11 @@ function describeStepList({ steps, smallest, goesOn }: Steps): string {
   return `follow ${count(steps.length, 'step')}${of}, ${then}`;
 }
 
-function describeSwarm({ kinds, nodes, until }: Extract<Intervention, { do: 'swarm' }>): string {
+function describeRandomFaults({
+  kinds,
+  nodes,
+  until,
+}: Extract<Intervention, { do: 'swarm' }>): string {
   const where = nodes === undefined ? '' : ` on ${joinNodes(nodes)}`;
   return `random faults until ${formatTime(until)}${where}: ${kinds.join(', ')}`;
 }

@@ -16,7 +16,7 @@ import type { ObservedRun } from '../../lesson/evidence/faulty-run.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
 import { describeMessage, isFlightEdit, messageKey } from '../../network/interventions.ts';
 import type { FlightEdit, MessageIntervention } from '../../network/interventions.ts';
-import { drawSwarm } from '../../network/random-faults.ts';
+import { drawFaultProfile } from '../../network/random-faults.ts';
 import type { Intervention, RunSpec } from '../../spec/spec.ts';
 import { readDrawing } from '../../trace/drawings.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
@@ -160,7 +160,7 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
       return [...crashes, { kinds: ['loss'], links, isRepeated: true, action }];
     }
     case 'swarm': {
-      const { rules, faults } = drawSwarm(edit, keyedRng(spec.seed), log.nodes);
+      const { rules, faults } = drawFaultProfile(edit, keyedRng(spec.seed), log.nodes);
       const starts = faults.filter(({ fault }) => fault.type !== 'restart');
       const whole = { ...log, faults: [...log.faults, ...faults] };
       return [

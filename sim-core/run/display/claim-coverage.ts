@@ -44,7 +44,7 @@ export function computeCoverage(
   seeds = DEFAULT_CHECK_SEEDS,
 ): CoverageByClaim {
   const unchecked = whyNotModelChecked(scenario, variant);
-  const model = scenario.smallest?.(variant) ?? null;
+  const model = scenario.minimalModel?.(variant) ?? null;
   const searched = scenario.searched?.[variant];
   const getCoverage = (claim: string): Coverage => {
     const sampledCoverage = (why: string): Coverage => ({ on: 'seeds', seeds, why });
@@ -63,8 +63,8 @@ export function computeCoverage(
 /** Returns, for each claim that the variant's minimal model does not check, the reason why not. */
 export function whyNotModelChecked(scenario: Scenario, variant: string): Record<string, Omission> {
   const { claims, script } = buildCluster(scenario, { variant, parameters: {} });
-  const model = scenario.smallest?.(variant);
-  const { whyNoSmallest: why } = scenario;
+  const model = scenario.minimalModel?.(variant);
+  const { whyNoModel: why } = scenario;
   const fallback: Omission = model
     ? { code: 'not-in-model', sentence: OMITTED }
     : { code: 'no-model', sentence: script.length > 0 ? DEPENDS_ON_SCRIPT : NO_MODEL };

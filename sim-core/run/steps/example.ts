@@ -89,7 +89,7 @@ function describeTimes(times: readonly Micros[]): string {
   return `${confirms}, with ${last}${count(times.length, 'step')} at ${list}.`;
 }
 
-/** Links to a run's verdict. A run of steps opens on the Story axis, with a column for each. */
+/** Links to a run's verdict. A run of steps opens on the Elastic axis, with a column for each. */
 export function writeExampleLink(result: RunResult, claim: string): string {
   return writeRunLink(result, { claim, ...(findSteps(result.spec) && { axis: 'story' }) });
 }

@@ -102,7 +102,7 @@ export class TestProtocol {
   }
 
   get model(): MinimalModel {
-    const model = this.scenario.smallest?.(this.spec.variant);
+    const model = this.scenario.minimalModel?.(this.spec.variant);
     if (!model) throw new Error('The variant has no model.');
     return model;
   }

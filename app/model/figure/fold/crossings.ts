@@ -1,6 +1,6 @@
 /**
  * An estimate of how often arrows cross, before there is an axis. The ends of the arrows are evenly
- * spaced in their order, which is close to what the Story axis makes of them.
+ * spaced in their order, which is close to what the Elastic axis makes of them.
  */
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';

@@ -1,6 +1,6 @@
 /**
  * A frame as the diagram draws it: the run cut off after the frame's last event, with a figure and
- * a Story axis of its own. No mark can show the future, because the trace does not have it.
+ * an Elastic axis of its own. No mark can show the future, because the trace does not have it.
  */
 import { cutTrace } from '../../../../sim-core/trace/cut.ts';
 import type { Instant } from '../../../../sim-core/base/time.ts';

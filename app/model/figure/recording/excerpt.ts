@@ -1,6 +1,6 @@
 /**
  * Excerpts: the part of a recording that the diagram draws under a filter. An excerpt has the same
- * events as the recording, but fewer operations and messages, and a Story axis of its own.
+ * events as the recording, but fewer operations and messages, and an Elastic axis of its own.
  */
 import { getTraceIndex, indexExcerpt } from '../../trace-index/trace-index.ts';
 import { attachLabelAxis, findOwners, type AxisSource } from './label-axis.ts';

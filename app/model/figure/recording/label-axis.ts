@@ -1,7 +1,7 @@
-/** The Story axis of a history: every operation is as wide as its label (`axis/widened.ts`). */
+/** The Elastic axis of a history: every operation is as wide as its label (`axis/widened.ts`). */
 import { getContent, hasLogicalTime } from '../../../../sim-core/trace/annotations.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { setStoryScale } from '../../axis/elastic-axis.ts';
+import { setElasticScale } from '../../axis/elastic-axis.ts';
 import { createWidenedScale, type EventDemand } from '../../axis/widened.ts';
 import { textWidth } from '../../canvas/label-placer.ts';
 import { getBarLabels } from '../bar-labels.ts';
@@ -36,7 +36,7 @@ export function needsLabelAxis({ trace, spans }: AxisSource): boolean {
 }
 
 export function attachLabelAxis(run: AxisSource): void {
-  setStoryScale(run.trace, () => {
+  setElasticScale(run.trace, () => {
     const demands = [...demandForBars(run), ...demandForMessages(run)];
     return createWidenedScale(run.trace, demands, !hasLogicalTime(run.trace.data));
   });

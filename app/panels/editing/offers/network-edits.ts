@@ -20,9 +20,9 @@ export function conditionsGroup(context: EditContext): EditGroup {
   return { about: 'network', name, sections: [conditionsEdits(context)] };
 }
 
-export function swarmGroup(context: EditContext): EditGroup {
+export function randomFaultGroup(context: EditContext): EditGroup {
   const name = 'Random faults, whole run';
-  return { about: 'network', name, sections: [swarmEdits(context)] };
+  return { about: 'network', name, sections: [randomFaultEdits(context)] };
 }
 
 const SHAPES: Readonly<Record<Exclude<RandomPartition['shape'], 'reaches'>, string>> = {
@@ -111,9 +111,9 @@ function changesConditions(intervention: Intervention): boolean {
   return intervention.do === 'fault' && intervention.fault.type === 'weather';
 }
 
-type SwarmKind = Extract<Intervention, { readonly do: 'swarm' }>['kinds'][number];
+type RandomFaultKind = Extract<Intervention, { readonly do: 'swarm' }>['kinds'][number];
 
-const SWARM_LABELS: Readonly<Record<SwarmKind, string>> = {
+const RANDOM_FAULT_LABELS: Readonly<Record<RandomFaultKind, string>> = {
   loss: 'losses',
   duplication: 'duplicates',
   reordering: 'reordering',
@@ -126,14 +126,17 @@ const SWARM_LABELS: Readonly<Record<SwarmKind, string>> = {
   slowSync: 'slow disks',
 };
 
-/** Offers a swarm that enables each fault kind at random, and one swarm for each single kind. */
-function swarmEdits({ run }: EditContext): readonly Edit[] {
-  const kinds = Object.keys(SWARM_LABELS) as SwarmKind[];
+/** Offers random faults of a random mix of kinds, and of each single kind. */
+function randomFaultEdits({ run }: EditContext): readonly Edit[] {
+  const kinds = Object.keys(RANDOM_FAULT_LABELS) as RandomFaultKind[];
   const until = Math.max(1, run.trace.ends);
-  const swarm = (short: string, swarmKinds: readonly SwarmKind[], on: ReturnType<typeof ratio>) =>
-    edit('swarm', short, { do: 'swarm', kinds: swarmKinds, on, until });
+  const offerKinds = (
+    short: string,
+    randomFaultKinds: readonly RandomFaultKind[],
+    on: ReturnType<typeof ratio>,
+  ) => edit('swarm', short, { do: 'swarm', kinds: randomFaultKinds, on, until });
   return [
-    swarm('All kinds', kinds, ratio(1, 2)),
-    ...kinds.map((kind) => swarm(`Only ${SWARM_LABELS[kind]}`, [kind], ratio(1, 1))),
+    offerKinds('All kinds', kinds, ratio(1, 2)),
+    ...kinds.map((kind) => offerKinds(`Only ${RANDOM_FAULT_LABELS[kind]}`, [kind], ratio(1, 1))),
   ];
 }

@@ -4,7 +4,7 @@ import type { Edit, EditGroup } from './edit.ts';
 import { gapGroups, linkGroups, splitAtGap } from './link-edits.ts';
 import { messageGroup } from './message-edits.ts';
 import { targetedFaultGroup } from './intent-edits.ts';
-import { networkGroup, swarmGroup, conditionsGroup } from './network-edits.ts';
+import { networkGroup, randomFaultGroup, conditionsGroup } from './network-edits.ts';
 import { nodeGroups } from './node-edits.ts';
 import { resolveTarget, type EditContext, type EditTarget } from './edit-context.ts';
 
@@ -75,7 +75,7 @@ function globalGroups(context: EditContext): EditGroup[] {
     networkGroup(context),
     targetedFaultGroup(context),
     conditionsGroup(context),
-    swarmGroup(context),
+    randomFaultGroup(context),
   ];
 }
 

@@ -12,7 +12,7 @@ import { drawLabel, fillBox, strokePath, type Brush } from '../../../model/canva
 import { DEFAULT_DISPLAY } from '../../../timeline/plot/drawing.ts';
 import { computeLayout } from '../../../timeline/layout.ts';
 import { buildLegend } from '../../../timeline/legend.ts';
-import { hasOwnStoryScale } from '../../../model/axis/elastic-axis.ts';
+import { hasOwnElasticScale } from '../../../model/axis/elastic-axis.ts';
 import { getTimeScale } from '../../../model/axis/time-scale.ts';
 import { paint } from '../../../timeline/paint.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
@@ -212,7 +212,7 @@ function layOutScene(
   const index = getTraceIndex(trace, spans);
   const timeScale = (step ?? half)?.timeScale ?? questionScale ?? getTimeScale(trace, state.axis);
   // A history has no figure, and its labels fit only at the zoom of the screen.
-  const own = hasOwnStoryScale(trace) ? state.view : findStoryView(run, state.axis);
+  const own = hasOwnElasticScale(trace) ? state.view : findStoryView(run, state.axis);
   const figure = half ? half.figure : own;
   const view = { figure, screen: (opened ?? state).view, run: null }[of] ?? fit(timeScale);
   const least = half ? HEIGHT.half : HEIGHT.single;

@@ -1,7 +1,7 @@
 /** The toolbar's content: the View menu, a hint on editing, and the run's other screens. */
 import { lazy, Suspense, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { hasOwnStoryScale } from '../../../model/axis/elastic-axis.ts';
+import { hasOwnElasticScale } from '../../../model/axis/elastic-axis.ts';
 import { load } from '../../../ui/page/loads.ts';
 import { CompareMenu } from '../../../panels/compare/CompareMenu.tsx';
 import { EditMenus } from './DiagramOverlay.tsx';
@@ -28,7 +28,7 @@ export interface DiagramToolsProps {
 
 export function DiagramTools({ run, start, end }: DiagramToolsProps) {
   const showsTimeline = useStore(player, (state) => state.show === 'timeline');
-  const hasFilter = showsTimeline && hasOwnStoryScale(run.trace);
+  const hasFilter = showsTimeline && hasOwnElasticScale(run.trace);
   return (
     <>
       {start}

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { hasLogicalTime } from '../../../../sim-core/trace/annotations.ts';
-import { hasOwnStoryScale } from '../../../model/axis/elastic-axis.ts';
+import { hasOwnElasticScale } from '../../../model/axis/elastic-axis.ts';
 import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
 import { player, setAxis, setViewKind } from '../../../session/player.ts';
 import { hasTopology } from '../../../session/tabs.ts';
@@ -84,7 +84,7 @@ function Option({ name, children }: { readonly name: string; readonly children: 
 }
 
 function AxisSwitch({ run: { trace } }: { readonly run: OpenRecording }) {
-  const isHistory = hasOwnStoryScale(trace);
+  const isHistory = hasOwnElasticScale(trace);
   const isLogical = hasLogicalTime(trace.data);
   const { words, hints } = isHistory ? HISTORY_AXES : { words: AXIS_LABELS, hints: AXIS_HINTS };
   return (

@@ -1,4 +1,4 @@
-/** Compressed periods of the Story axis, each drawn as a spring in the axis with its duration. */
+/** Compressed periods of the Elastic axis, each drawn as a spring in the axis with its duration. */
 import { hasLogicalTime } from '../../../../sim-core/trace/annotations.ts';
 import { drawLabel, strokePath, type Brush } from '../../../model/canvas/brush.ts';
 import { line } from '../../../model/canvas/geometry.ts';

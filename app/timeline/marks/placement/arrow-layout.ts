@@ -2,7 +2,7 @@
 import { getContent } from '../../../../sim-core/trace/annotations.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import { before, filterIntervals, type Intervals } from '../../../model/axis/intervals.ts';
-import { hasOwnStoryScale } from '../../../model/axis/elastic-axis.ts';
+import { hasOwnElasticScale } from '../../../model/axis/elastic-axis.ts';
 import type { Emphasis } from '../../../model/canvas/emphasis.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
@@ -164,7 +164,7 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   const preferred =
     total > limit && !isFolding ? folding.intervals.longest(plot.visible, limit) : [];
   const ofClients =
-    total > limit && hasOwnStoryScale(traceIndex.trace)
+    total > limit && hasOwnElasticScale(traceIndex.trace)
       ? getClientMessages(traceIndex).longest(plot.visible, limit / 2)
       : [];
   const chosen = [...new Set([...ofClients, ...preferred, ...longest])].slice(0, limit);

@@ -25,7 +25,7 @@ export interface ArrowPath {
   readonly delays: readonly Point[];
 }
 
-/** Widths to try for a message that is lost at the moment it is sent, on the Story axis. */
+/** Widths to try for a message that is lost at the moment it is sent, on the Elastic axis. */
 const LOST_AT_ONCE = [24, 44, 64] as const;
 /** Its cross keeps this distance from that many other arrows. */
 const CROSS = { clearance: 10, neighbours: 20 } as const;

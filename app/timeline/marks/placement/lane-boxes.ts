@@ -103,7 +103,7 @@ export function findVisibleIntervals({ plot }: Drawing, intervals: Intervals): n
 
 /**
  * Returns the box of an interval on a lane, clipped to slightly beyond the plot area.
- * @param events the events at its ends, or -1; the Story axis may draw them before their instant
+ * @param events the events at its ends, or -1; the Elastic axis may draw them before their instant
  */
 export function intervalBox(
   { plot }: Drawing,

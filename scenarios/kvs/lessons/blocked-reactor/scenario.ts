@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   },
   build: (variant, parameters) =>
     buildCluster(variant, { jobs: 1, nodes: 2, times: 2, think: ms(parameters['think'] ?? 0) }),
-  smallest: (variant) => {
+  minimalModel: (variant) => {
     const once = { times: 1, think: 0 };
     // A blocked reactor needs its own thread, and threads add many interleavings.
     const size =

@@ -87,7 +87,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: drop('A', 'rank3', 'kvs.commit') },
   build,
-  smallest: buildMinimalModel,
+  minimalModel: buildMinimalModel,
 };
 
 function build(variant: string, parameters: Parameters): Cluster {

@@ -41,8 +41,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`Two watches on two logs, over two moves, have more states than a browser tab
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`Two watches on two logs, over two moves, have more states than a browser tab
     can search in 20 seconds.`,
 };
 

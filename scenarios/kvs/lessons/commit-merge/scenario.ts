@@ -35,7 +35,7 @@ export const scenario: Scenario = {
   question,
   build: (variant, parameters) => buildCluster(variant, parameters, ['A', 'B', 'C', 'D']),
   // On a single thread, rank 0 receives its own new root before it starts the next commit.
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, {}, ['A', 'B'], 'one'),
     disabled: [],
     eager: variant === 'all-or-none' ? ['rank0>A'] : ['rank0>A', 'rank0>B'],

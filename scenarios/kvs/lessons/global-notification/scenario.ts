@@ -26,7 +26,7 @@ import { createTreeNetwork } from '../instance.ts';
 
 const VARIANTS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'event' };
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const by = lookUp(VARIANTS, variant);

@@ -37,8 +37,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`This depends on a script that breaks the connection during one particular
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`This depends on a script that breaks the connection during one particular
     setroot. A later break would also lose a commit or a response.`,
 };
 

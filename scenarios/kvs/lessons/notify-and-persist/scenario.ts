@@ -42,7 +42,7 @@ export const scenario: Scenario = {
   solution: { seed: 1, change: { do: 'fault', at: ms(10), fault: crash('rank1') } },
   build: (variant, parameters) =>
     buildCluster(variant, { size: 3, workers: ['A', 'B'], late: ms(parameters['late'] ?? 0) }),
-  smallest: (variant) => {
+  minimalModel: (variant) => {
     // The KVS adds many interleavings, so its variants use only one worker.
     const model =
       variant === 'event' ? { size: 1, workers: ['A', 'B'] } : { size: 3, workers: ['A'] };

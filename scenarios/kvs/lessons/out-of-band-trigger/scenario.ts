@@ -25,7 +25,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters, { threads: 'own', looks: false }),
-  smallest: (variant) => {
+  minimalModel: (variant) => {
     const isEvent = variant === 'in-band' || variant === 'request';
     return {
       // If the trigger goes directly to B, A also reads the key. Without that read there would be

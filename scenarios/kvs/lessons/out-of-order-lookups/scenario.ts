@@ -33,7 +33,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { open: 0 }),
     disabled: [],
     eager: ['rank0>keeper', 'watchman>rank1', 'rank1>watchman'],

@@ -55,7 +55,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, {}),
     // No crashes are needed. The scheduler may start late, which has the same effect as a restart.
     script: [],

@@ -33,8 +33,8 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: 56_000, fault: crash('clerk') } },
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`This depends on elapsed time. A clerk that restarted before its last commit
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`This depends on elapsed time. A clerk that restarted before its last commit
     arrived would serve the request again.`,
 };
 

@@ -20,7 +20,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters, 'own'),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, {}, 'one'),
     disabled: [],
     whenIdle: ['program/again'],

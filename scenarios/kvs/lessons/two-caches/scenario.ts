@@ -32,7 +32,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, {}), disabled: [] }),
+  minimalModel: (variant) => ({ ...build(variant, {}), disabled: [] }),
 };
 
 function build(variant: string, { behind = 0, pause = 0 }: Parameters): Cluster {

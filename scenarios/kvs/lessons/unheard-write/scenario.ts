@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { think: 0 }),
     disabled: [],
     eager: ['rank0>admin', 'rank0>WATCH_FULL', ...getExtraEagerLinks(variant)],

@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   question,
   build: (variant, parameters) =>
     buildCluster(lookUp(VARIANTS, variant), variant, { ranks: 2, states: STATES, parameters }),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildMinimalModel(variant),
     disabled: [],
     eager: getEagerLinks(variant),

@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => build(variant, ['P1', 'P2']),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, ['P1', 'P2', 'P3']),
     disabled: [],
     eager: ['call process', 'P1/change', 'P2/change', 'P3/change'],

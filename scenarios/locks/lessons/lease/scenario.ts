@@ -57,7 +57,7 @@ export const scenario: Scenario = {
   build: (variant, parameters) => build(variant, parameters, variant === 'no-lease' ? 2 : 1),
   // The lease may expire at any moment, which is equivalent to a pause. A rejected process retries
   // only when nothing else can happen.
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'no-lease'
       ? minimalModel(build(variant, {}, 1), {
           script: [when(ACQUIRED, crash(THAT_NODE))],

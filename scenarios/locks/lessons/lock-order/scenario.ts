@@ -27,7 +27,7 @@ export const scenario: Scenario = {
   question,
   build: (variant) => build(variant, 5),
   // Two threads can retry forever, so the search enumerates states instead of runs.
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'try-lock'
       ? minimalModel(build(variant, 1))
       : { ...build(variant, 1), disabled: [] },

@@ -34,7 +34,7 @@ export const scenario: Scenario = {
   build: (variant, { rest = 0 }: Parameters) => build(variant, { ...THREADS, turns: 3, rest }),
   // With one turn per thread, a request is overtaken at most once. A fair lock allows no
   // overtaking.
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant.endsWith('-first')
       ? minimalModel(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
           but: [variant === 'readers-first' ? 'reader-starves' : 'writer-starves'],
@@ -47,7 +47,7 @@ export const scenario: Scenario = {
           eager: ['call process'],
           keepsEager: true,
         },
-  whyNoSmallest:
+  whyNoModel:
     'The claim tolerates a few overtakes per request, and that many turns produce too many states.',
 };
 

@@ -25,7 +25,7 @@ export const scenario: Scenario = {
   build,
   // If the lock is never released, the search also covers B acquiring it before A. In a timed run,
   // B always comes later.
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'released-once'
       ? minimalModel(build(variant))
       : { ...build(variant), disabled: [] },

@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(40), fault: crash('worker_1') } },
   build: (variant) => buildCluster(variant, 1),
-  smallest: (variant) => ({ ...buildCluster(variant, 3), ...eagerConnections(nodeNames(3)) }),
+  minimalModel: (variant) => ({ ...buildCluster(variant, 3), ...eagerConnections(nodeNames(3)) }),
 };
 
 /** @param workers the number of workers; the first gets the task */

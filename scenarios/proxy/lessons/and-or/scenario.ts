@@ -43,7 +43,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, texts: { condition: 'worker:update:2 AND master:rollout:1' } },
   build: (variant, _parameters, texts) => buildCluster(variant, texts, 3),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, {}, 1),
     disabled: [],
     keepsEager: true,

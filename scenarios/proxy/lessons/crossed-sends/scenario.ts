@@ -24,11 +24,11 @@ export const scenario: Scenario = {
   question,
   build: (variant, { spread = 22 }) => buildCluster(variant, ms(spread)),
   // The variant that serves until idle depends on elapsed time, so it has no minimal model.
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'until-quiet'
       ? null
       : { ...buildCluster(variant, 0), disabled: [], eager: EAGER_MESSAGES },
-  whyNoSmallest:
+  whyNoModel:
     'This claim depends on elapsed time: each process serves until it has been idle for a while.',
 };
 

@@ -84,6 +84,6 @@ export const scenario: Scenario = {
       ends: seconds(9),
     };
   },
-  whyNoSmallest: prose`This claim depends on elapsed time: only the dead worker’s entry must expire
+  whyNoModel: prose`This claim depends on elapsed time: only the dead worker’s entry must expire
     before the master reads the list.`,
 };

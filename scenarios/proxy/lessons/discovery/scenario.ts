@@ -57,8 +57,8 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: drop('worker_3', MASTER, 'check_in') },
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest,
+  minimalModel: buildMinimalModel,
+  whyNoModel,
 };
 
 function build(variant: string, { late = 1700 }: Parameters): Cluster {
@@ -128,7 +128,7 @@ function buildMinimalModel(variant: string): MinimalModel | null {
   });
 }
 
-function whyNoSmallest(variant: string, claim: string): string {
+function whyNoModel(variant: string, claim: string): string {
   if (variant === 'one-too-many') {
     return 'With three workers, discovery through Redis has millions of states.';
   }

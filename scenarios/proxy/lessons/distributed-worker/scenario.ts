@@ -34,7 +34,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => buildCluster(variant, 1),
-  smallest: (variant) => ({ ...buildCluster(variant, 2), ...eagerConnections(nodeNames(2)) }),
+  minimalModel: (variant) => ({ ...buildCluster(variant, 2), ...eagerConnections(nodeNames(2)) }),
 };
 
 /** @param workers the number of workers; only the first gets requests */

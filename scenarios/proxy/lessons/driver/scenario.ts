@@ -45,7 +45,7 @@ export const scenario: Scenario = {
     script: [at(ms(41), isolate('worker_1')), at(ms(40 + away), heal())],
   }),
   // The minimal model omits the partition, which depends on elapsed time.
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'datagrams'
       ? minimalModel(buildCluster(variant, TASKS.slice(0, 3)), {
           ...eagerConnections(nodeNames(1), ONLINE),

@@ -47,7 +47,7 @@ export const scenario: Scenario = {
     texts: { condition: 'worker_1:update:1 AND worker_2:update:1 AND worker_3:update:1' },
   },
   build: (variant, _parameters, texts) => buildCluster(variant, texts, 3),
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'of-a-broadcast'
       ? minimalModel(buildCluster(variant, {}, 3), eagerConnections(WORKERS, ONLINE))
       : { ...buildCluster(variant, {}, 3), ...eagerConnections(WORKERS, ONLINE, 'program/work') },

@@ -22,7 +22,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(60), fault: crash('worker_2') } },
   build: (variant) => buildCluster(variant, WORKERS),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, WORKERS),
     // The master's own work finishes immediately.
     ...eagerConnections(WORKERS, ONLINE, 'program/working', ...tasksTo(WORKERS.slice(0, 2))),

@@ -45,7 +45,7 @@ export const scenario: Scenario = {
   solution: { seed: 1, change: { do: 'fault', at: ms(31), fault: crash('worker_1') } },
   build: (variant) => buildCluster(variant, nodeNames(2)),
   // A broadcast reaches only workers that have already subscribed.
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, WORKERS),
     ...eagerConnections(WORKERS, ...(variant === 'ibroadcast' ? [ONLINE] : [])),
   }),

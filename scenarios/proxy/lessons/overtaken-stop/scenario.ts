@@ -25,7 +25,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => buildCluster(variant, ms(60)),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, 0),
     ...eagerConnections(
       WORKERS,

@@ -119,6 +119,6 @@ export const scenario: Scenario = {
       ends: seconds(40),
     };
   },
-  whyNoSmallest: prose`This claim depends on elapsed time: the master rereads its peer list after
+  whyNoModel: prose`This claim depends on elapsed time: the master rereads its peer list after
     ten seconds, while the worker is down.`,
 };

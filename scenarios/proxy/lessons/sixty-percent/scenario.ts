@@ -48,7 +48,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, { workers = 4 }, texts) => buildCluster(variant, workers, texts),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, 3, {}),
     ...eagerConnections(nodeNames(3), ONLINE, ...tasksTo(nodeNames(2))),
   }),

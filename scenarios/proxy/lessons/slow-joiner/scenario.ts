@@ -42,7 +42,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => buildCluster(variant, ms(700)),
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'handshake' ? buildMinimalModel(variant) : minimalModel(buildMinimalModel(variant)),
 };
 

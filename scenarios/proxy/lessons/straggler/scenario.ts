@@ -26,7 +26,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => buildCluster(variant, 3),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, 2),
     ...eagerConnections(
       nodeNames(3),

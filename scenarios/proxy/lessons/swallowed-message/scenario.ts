@@ -29,7 +29,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, { work = 20 }) => buildCluster(variant, ms(70), work),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, 0, 20),
     ...eagerConnections(WORKERS, ONLINE),
   }),

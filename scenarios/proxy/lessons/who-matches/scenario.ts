@@ -31,7 +31,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, _parameters, texts) => buildCluster(variant, texts, 1),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, {}, 2),
     ...eagerConnections(Object.values(PEERS).flat(), ONLINE, 'program/work'),
   }),

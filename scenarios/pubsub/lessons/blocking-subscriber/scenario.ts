@@ -49,6 +49,6 @@ export const scenario: Scenario = {
       ends: shift + ms(3000),
     };
   },
-  whyNoSmallest: prose`The claim depends on elapsed time: the subscriber must stop within the half
+  whyNoModel: prose`The claim depends on elapsed time: the subscriber must stop within the half
     second that its monitor allows.`,
 };

@@ -59,7 +59,7 @@ export const scenario: Scenario = {
     // P would greet a crashed subscriber forever.
     ...(variant === 'hello' ? { ends: ms(3000) } : {}),
   }),
-  smallest(variant) {
+  minimalModel(variant) {
     const handshake = getHandshake(variant, { sleep: 1 });
     const { smallest } = VARIANTS[handshake.by];
     const { claims, ...small } = buildCluster(variant, handshake, smallest);

@@ -59,7 +59,7 @@ export const scenario: Scenario = {
     }),
   // Publishes one more number than the queue holds, all at once, so the queue overflows without any
   // time passing.
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, {
       subscribers: variant === 'drop' ? ['B'] : BOTH,
       news: variant === 'credit' ? 2 : 3,

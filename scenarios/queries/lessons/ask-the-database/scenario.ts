@@ -38,13 +38,13 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'redis'
       ? { ...build(variant), ...searchSettings(['A', 'B'], ['analyst', 'colleague']) }
       : variant === 'row'
         ? { ...build(variant), disabled: [], eager: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
         : boundedModel(variant),
-  whyNoSmallest: prose`This claim depends on the fault script: A crashes while its query runs. If
+  whyNoModel: prose`This claim depends on the fault script: A crashes while its query runs. If
     the query had just finished, B would compute it again.`,
 };
 

@@ -20,8 +20,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest:
+  minimalModel: buildMinimalModel,
+  whyNoModel:
     'This claim depends on elapsed time: without it, a query could be cancelled before it is ' +
     'stored.',
 };

@@ -33,7 +33,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => build(variant, ['T1', 'T2', 'T3', 'T4']),
-  smallest(variant) {
+  minimalModel(variant) {
     const config = {
       ...build(variant, ['T1']),
       ...searchSettings(['A'], ['T1'], eagerRedisReplies(['A'])),

@@ -25,7 +25,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest(variant) {
+  minimalModel(variant) {
     const config = {
       ...build(variant),
       ...searchSettings(['machine'], [], eagerRedisReplies(['machine'])),

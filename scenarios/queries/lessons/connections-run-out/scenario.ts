@@ -31,7 +31,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest(variant) {
+  minimalModel(variant) {
     // The colleague adds too many states.
     if (variant === 'one-more') return null;
     const config = { ...build(variant), ...searchSettings(['A'], [], eagerRedisReplies(['A'])) };

@@ -29,7 +29,7 @@ const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   lease: { resetsAtStartup: false, lease: 1500 },
 };
 
-export const scenario: Scenario = { lesson, question, build, whyNoSmallest };
+export const scenario: Scenario = { lesson, question, build, whyNoModel };
 
 function build(variant: string): Cluster {
   const config = lookUp(CONFIGS, variant);
@@ -72,7 +72,7 @@ function build(variant: string): Cluster {
   };
 }
 
-function whyNoSmallest(variant: string): string {
+function whyNoModel(variant: string): string {
   if (variant === 'lease') {
     return 'This claim depends on elapsed time: a lease must not expire before its owner crashes.';
   }

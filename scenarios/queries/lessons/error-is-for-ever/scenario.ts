@@ -21,7 +21,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`This claim depends on elapsed time: the database connection must be restored
+  whyNoModel: prose`This claim depends on elapsed time: the database connection must be restored
     before the client’s third attempt.`,
 };
 

@@ -47,7 +47,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => build(variant),
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'table-first'
       ? {
           ...build(variant),

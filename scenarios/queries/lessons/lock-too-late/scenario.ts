@@ -33,7 +33,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => build(variant, ['Q1', 'Q2', 'Q3', 'Q4']),
-  smallest(variant) {
+  minimalModel(variant) {
     const config = {
       ...build(variant, ['Q1', 'Q2']),
       ...searchSettings(['A'], ['colleague'], eagerRedisReplies(['A'])),

@@ -32,7 +32,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`This claim depends on the fault script: once the result exists, FlowMachine
+  whyNoModel: prose`This claim depends on the fault script: once the result exists, FlowMachine
     crashes just before or just after it receives the request.`,
 };
 

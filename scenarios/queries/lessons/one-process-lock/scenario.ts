@@ -41,7 +41,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant === 'state-machine'
       ? {
           ...build(variant),

@@ -24,7 +24,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, { threads = 2 }: Parameters) => build(variant, threads, ['Q1', 'Q2', 'Q3']),
-  smallest(variant) {
+  minimalModel(variant) {
     // This variant's deadlock needs one more query than the minimal model has.
     if (variant === 'one-more-thread') return null;
     const config = { ...build(variant, 1, ['Q1']), ...searchSettings(['A']) };

@@ -59,7 +59,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`This claim depends on the fault script: the variants differ in whether Redis
+  whyNoModel: prose`This claim depends on the fault script: the variants differ in whether Redis
     fails during the query or after it.`,
 };
 

@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => buildCluster(variant, PEOPLE),
-  smallest: buildMinimalModel,
+  minimalModel: buildMinimalModel,
 };
 
 function buildCluster(variant: string, usersByProcess: People): Cluster {

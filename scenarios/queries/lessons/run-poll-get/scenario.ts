@@ -29,7 +29,7 @@ const CONFIGS: Readonly<Record<string, VariantConfig>> = {
   'in-redis': { clients: ['C'], machines: ['A', 'B'], isKeptInProcess: false },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string): Cluster {
   const config = lookUp(CONFIGS, variant);

@@ -53,8 +53,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`This claim depends on elapsed time: the others reject S3 only while
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`This claim depends on elapsed time: the others reject S3 only while
     heartbeats reach them within their timeout.`,
 };
 

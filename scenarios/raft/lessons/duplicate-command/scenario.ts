@@ -28,7 +28,7 @@ const DEFAULT_TIMEOUT = 100;
 /** By default, one in this many of A's messages is lost. */
 const DEFAULT_LOSS_ONE_IN = 10;
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const sessions = lookUp(SESSIONS, variant);

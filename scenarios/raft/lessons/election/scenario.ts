@@ -28,8 +28,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest,
+  minimalModel: buildMinimalModel,
+  whyNoModel,
 };
 
 function build(variant: string, parameters: Parameters): Cluster {
@@ -74,7 +74,7 @@ function buildMinimalModel(variant: string): MinimalModel | null {
   return { ...smallCluster(cluster, { ...limits, but: ['split-vote'] }), forLiveness };
 }
 
-function whyNoSmallest(variant: string): string {
+function whyNoModel(variant: string): string {
   if (variant === 'equal') {
     return (
       'This claim depends on elapsed time: no candidate wins only because all timers fire at ' +

@@ -36,8 +36,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest:
+  minimalModel: buildMinimalModel,
+  whyNoModel:
     'This claim depends on elapsed time: sessions expire by a clock, and clocks do not ' +
     'advance in model checking.',
 };

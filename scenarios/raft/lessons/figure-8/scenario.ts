@@ -39,7 +39,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 930, change: drop('S2', 'S4', 'RequestVoteReply') },
   build,
-  smallest: buildMinimalModel,
+  minimalModel: buildMinimalModel,
 };
 
 function build(variant: string): Cluster {

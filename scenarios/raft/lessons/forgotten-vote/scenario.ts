@@ -26,7 +26,7 @@ const PERSISTS: Readonly<Record<string, boolean>> = { 'in-memory': false, 'on-th
 
 const CRASHES = 20;
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const persistsVotes = lookUp(PERSISTS, variant);

@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   question,
   build,
   /** Only the order of the commands and of the Master's timeouts matters. */
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, { servers: ['S1'], steps: 1 }),
     disabled: ['raft/heartbeat', 'work/alive', 'client/patience'],
     // The server becomes leader before the job is submitted, because the Master does not retry.

@@ -56,8 +56,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest:
+  minimalModel: buildMinimalModel,
+  whyNoModel:
     'This claim depends on the fault script: it is about what happens during the lesson’s ' +
     'partition.',
 };

@@ -46,8 +46,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest,
+  minimalModel: buildMinimalModel,
+  whyNoModel,
 };
 
 function build(variant: string, parameters: Parameters): Cluster {
@@ -130,7 +130,7 @@ function buildMinimalModel(variant: string): MinimalModel {
   });
 }
 
-function whyNoSmallest(_variant: string, claim: string): string {
+function whyNoModel(_variant: string, claim: string): string {
   if (claim === 'committed-on-both-sides') {
     return (
       'This claim depends on the fault script: it is about the two sides of the lesson’s ' +

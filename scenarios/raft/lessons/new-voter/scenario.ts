@@ -35,9 +35,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest:
-    'This claim depends on elapsed time: how long the log takes to reach the new server.',
+  minimalModel: buildMinimalModel,
+  whyNoModel: 'This claim depends on elapsed time: how long the log takes to reach the new server.',
 };
 
 function build(variant: string, parameters: Parameters): Cluster {

@@ -54,7 +54,7 @@ const BROKEN_LINKS: readonly (readonly (readonly (readonly string[])[])[])[] = [
 
 const BREAKS_AT = seconds(1);
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const rules = lookUp(RULES, variant);

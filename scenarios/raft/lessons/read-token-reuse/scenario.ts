@@ -45,7 +45,7 @@ const network: Network = {
 
 const REPLY_TO_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' };
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, { patience = 320 }: Parameters): Cluster {
   const rounds = lookUp(ROUNDS, variant);

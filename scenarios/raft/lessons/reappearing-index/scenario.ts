@@ -30,7 +30,7 @@ const MATCHES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
 /** Start of the partition: after the reply to A's first write and before its second is sent. */
 const PARTITION_AT = ms(390);
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, { wall = 400 }: Parameters): Cluster {
   const matches = lookUp(MATCHES, variant);

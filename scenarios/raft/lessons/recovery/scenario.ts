@@ -68,8 +68,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`This claim depends on elapsed time: an empty disk also loses the vote, so a
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`This claim depends on elapsed time: an empty disk also loses the vote, so a
     late candidate of that term would get it again.`,
 };
 

@@ -33,7 +33,7 @@ const ACKNOWLEDGE: Readonly<Record<string, NonNullable<RaftOptions['acknowledgeA
   'after-all': 'all',
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   const acknowledgeAfter = lookUp(ACKNOWLEDGE, variant);

@@ -54,8 +54,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`This claim needs a retried command, a late snapshot and a second leader,
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`This claim needs a retried command, a late snapshot and a second leader,
     which is millions of states.`,
 };
 

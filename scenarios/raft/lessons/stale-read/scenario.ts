@@ -54,8 +54,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest:
+  minimalModel: buildMinimalModel,
+  whyNoModel:
     'This claim depends on elapsed time: a lease must expire before another server can be elected.',
 };
 

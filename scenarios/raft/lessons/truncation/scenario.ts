@@ -38,7 +38,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 24, change: LATE },
   build,
-  smallest: buildMinimalModel,
+  minimalModel: buildMinimalModel,
 };
 
 function build(variant: string, { late = 200 }: Parameters): Cluster {

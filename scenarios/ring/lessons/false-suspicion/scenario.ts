@@ -33,8 +33,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`It depends on timing: a dropped member must stop before the others resume
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`It depends on timing: a dropped member must stop before the others resume
     without it.`,
 };
 

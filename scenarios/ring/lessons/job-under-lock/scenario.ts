@@ -27,7 +27,7 @@ export const scenario: Scenario = {
   question,
   build: (variant) => build(variant, { ...D_JOINS, resize: within(300, 900) }),
   /** D joins a ring that contains only B. */
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, {
       ...D_JOINS,
       jobs: 2,

@@ -69,8 +69,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`Dropping a member with three Raft servers produces too many states.
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`Dropping a member with three Raft servers produces too many states.
     ring/false-suspicion model-checks it with one server.`,
 };
 

@@ -42,7 +42,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: dropResend },
   build,
-  smallest: buildMinimalModel,
+  minimalModel: buildMinimalModel,
 };
 
 function build(variant: string): Cluster {

@@ -53,8 +53,8 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 4, change: { do: 'fault', at: ms(1500), fault: crash('R1') } },
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`It depends on timing: the standby takes over after a timeout, and the
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`It depends on timing: the standby takes over after a timeout, and the
     Master’s heartbeats never end.`,
 };
 

@@ -37,8 +37,8 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(2500), fault: crash('B') } },
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest:
+  minimalModel: buildMinimalModel,
+  whyNoModel:
     'It depends on timing: health checks distinguish crashed from slow members by how long ' +
     'they are silent.',
 };

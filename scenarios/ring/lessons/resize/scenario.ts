@@ -57,7 +57,7 @@ export const scenario: Scenario = {
    * The repaired Master resends when nothing else can happen, so it has infinitely many
    * interleavings.
    */
-  smallest: (variant) =>
+  minimalModel: (variant) =>
     variant.startsWith('repaired')
       ? minimalModel(build(variant, D_JOINS_A), {
           disabled: NO_SUSPICION,

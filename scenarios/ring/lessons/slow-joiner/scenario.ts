@@ -30,7 +30,7 @@ export const scenario: Scenario = {
   build: (variant) =>
     build(variant, { ...D_JOINS, listens: { D: within(100, 600) }, resize: within(500, 500) }),
   /** D joins A and may subscribe at any moment. */
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, {
       ...D_JOINS,
       jobs: 1,

@@ -57,8 +57,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`It depends on timing: only A’s replies are duplicated, and every other
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`It depends on timing: only A’s replies are duplicated, and every other
     message arrives within 10 ms.`,
 };
 

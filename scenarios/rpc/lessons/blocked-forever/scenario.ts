@@ -36,7 +36,7 @@ export const scenario: Scenario = {
   question,
   build: (variant, parameters) => build(variant, parameters),
   /** The server may crash at any point, and restart at any later point. */
-  smallest: (variant) => {
+  minimalModel: (variant) => {
     const crashAndRestart = [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))];
     return {
       ...build(variant, { away: 300 }, LAZY_PIRATE),

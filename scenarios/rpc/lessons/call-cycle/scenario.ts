@@ -20,7 +20,7 @@ export const scenario: Scenario = {
   question,
   // With timeouts, both services try a second time.
   build: (variant) => build(variant, variant === 'time-outs' ? 2 : 1),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, 1),
     disabled: [],
     whenIdle: ['peer/patience'],

@@ -35,7 +35,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters, 3),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { slow: 0 }, variant === 'two-at-a-time' ? 1 : 2),
     ...(variant === 'two-at-a-time' ? timeoutFires : serverCrashes),
     disabled: [],

@@ -61,7 +61,7 @@ export const scenario: Scenario = {
    * Model checking covers only the ordering bug, in which threads mix up their replies. The other
    * claims are about waiting times, and model checking ignores time.
    */
-  smallest: (variant) => {
+  minimalModel: (variant) => {
     if (lookUp(VARIANTS, variant).at !== 'S/router')
       return minimalModel(buildCluster(variant, DEFAULTS, 1), {
         disabled: ['queue/poll', 'socket/rcvtimeo'],

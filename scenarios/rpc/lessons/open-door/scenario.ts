@@ -43,7 +43,7 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
   },
 };
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string): Cluster {
   const config = lookUp(VARIANTS, variant);

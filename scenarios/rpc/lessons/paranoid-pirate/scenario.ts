@@ -63,8 +63,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`The claim depends on elapsed time: a worker gives up on the queue after a
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`The claim depends on elapsed time: a worker gives up on the queue after a
     period of silence, and the heartbeats never stop.`,
 };
 

@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   question,
   build: (variant, parameters) => build(variant, parameters, 5),
   /** The server may crash at any point and restart at any later point. C makes two requests. */
-  smallest: (variant) => {
+  minimalModel: (variant) => {
     const cluster = build(variant, { away: 3000 }, 2);
     return {
       ...cluster,

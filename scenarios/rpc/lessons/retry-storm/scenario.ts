@@ -41,8 +41,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`The claim depends on elapsed time: the clients’ timeouts, compared with the
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`The claim depends on elapsed time: the clients’ timeouts, compared with the
     time that the server needs for all of them.`,
 };
 

@@ -78,8 +78,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`The claim depends on elapsed time: Raft replies only after an undisturbed
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`The claim depends on elapsed time: Raft replies only after an undisturbed
     election, and its timers never stop firing.`,
 };
 

@@ -21,7 +21,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { think: 0 }),
     disabled: ['store/timeout'],
     eager: ['server>A', 'server>B', 'server>C'],

@@ -54,7 +54,7 @@ const FIRST_PRICE: { readonly [client: string]: number } = { A: 501, B: 601 };
 /** Handle numbers. There are more of them than any client makes calls. */
 const HANDLES = [1, 2, 3, 4, 5];
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
   return buildCluster(variant, lookUp(VARIANTS, variant).prices, parameters);

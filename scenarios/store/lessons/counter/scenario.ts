@@ -34,7 +34,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, { think: 0 }), disabled: ['store/timeout'] }),
+  minimalModel: (variant) => ({ ...build(variant, { think: 0 }), disabled: ['store/timeout'] }),
 };
 
 function build(variant: string, parameters: Parameters): Cluster {

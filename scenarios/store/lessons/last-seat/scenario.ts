@@ -32,7 +32,7 @@ export const scenario: Scenario = {
   /**
    * In the lossy variant, the reply to A's first booking is lost or arrives just before the reset.
    */
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { think: 0 }),
     script: isLossy(variant) ? [when(SECOND_REPLY, RESET)] : [],
     disabled: isLossy(variant) ? [] : ['store/timeout'],

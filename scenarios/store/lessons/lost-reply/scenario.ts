@@ -29,7 +29,7 @@ export const scenario: Scenario = {
   question,
   build,
   /** A's connection breaks twice, at any point. A times out only when nothing else can happen. */
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { patience: 100 }),
     script: [1, 2].map(() => at(0, { type: 'reset', between: ['A', 'server'] })),
     disabled: [],

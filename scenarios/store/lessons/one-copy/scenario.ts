@@ -65,7 +65,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It depends on a fault script and on timing: two nodes crash, and the others
+  whyNoModel: prose`It depends on a fault script and on timing: two nodes crash, and the others
     detect the first crash before the second.`,
 };
 

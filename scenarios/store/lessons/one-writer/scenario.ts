@@ -64,7 +64,7 @@ export const scenario: Scenario = {
   question,
   build,
   /** In the lossy variant, A's connection breaks twice, at any point. */
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, {}),
     script: lookUp(VARIANTS, variant).losesReplies ? [1, 2].map(() => at(0, BREAK)) : [],
     ...lookUp(VARIANTS, variant).orders,

@@ -65,7 +65,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters, defaultWorkload),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { work: 80, expiry: 50 }, minimalWorkload),
     disabled: [],
     ...getRestrictions(variant),

@@ -43,7 +43,7 @@ export const scenario = {
   question,
   solution: { seed: 1, change: drop('B', 'server', 'put') },
   build,
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { think: 0, pause: 0 }),
     disabled: ['store/timeout'],
   }),

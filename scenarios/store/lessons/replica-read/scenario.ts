@@ -37,7 +37,7 @@ export const scenario: Scenario = {
     change: { ...drop('B', 'N1', 'find_successor'), do: 'deliver', at: 280_308 },
   },
   build,
-  whyNoSmallest: prose`It depends on a fault script: a node is down until the others give up on it,
+  whyNoModel: prose`It depends on a fault script: a node is down until the others give up on it,
     misses an update, and restarts.`,
 };
 

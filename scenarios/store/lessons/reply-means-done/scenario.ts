@@ -48,7 +48,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 4, change: { do: 'fault', at: 20_000, fault: crash('server') } },
   build,
-  smallest: buildMinimalModel,
+  minimalModel: buildMinimalModel,
 };
 
 function build(variant: string, parameters: Parameters): Cluster {

@@ -46,8 +46,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`It depends on timing: the ring has to stabilise during the client’s backoff
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`It depends on timing: the ring has to stabilise during the client’s backoff
     or between two attempts.`,
 };
 

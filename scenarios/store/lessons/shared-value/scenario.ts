@@ -19,7 +19,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { think: 0, pause: 0 }),
     disabled: ['store/timeout'],
   }),

@@ -50,8 +50,8 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: 0, fault: partition(['N1'], ['N2'], ['N3']) } },
   build,
-  smallest: buildMinimalModel,
-  whyNoSmallest: prose`It needs a partition that heals and two rings that merge, which has too many
+  minimalModel: buildMinimalModel,
+  whyNoModel: prose`It needs a partition that heals and two rings that merge, which has too many
     states.`,
 };
 

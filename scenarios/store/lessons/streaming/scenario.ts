@@ -40,7 +40,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({ ...build(variant, {}), disabled: ['store/timeout'] }),
+  minimalModel: (variant) => ({ ...build(variant, {}), disabled: ['store/timeout'] }),
 };
 
 function build(variant: string, parameters: Parameters): Cluster {

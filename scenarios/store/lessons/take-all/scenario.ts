@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 3, change: drop('A', 'server', 'remove_if') },
   build: (variant, parameters) => build(variant, parameters, ['B', 'C']),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { read: 0 }, isOneCall(variant) ? ['B', 'C'] : ['B']),
     script: VARIANTS[variant]?.lossy ? [when(FIRST_REPLY, RESET)] : [],
     disabled: [],

@@ -36,7 +36,7 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
 
 const contents = { counter: '10' };
 
-export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
+export const scenario: Scenario = { lesson, question, build, minimalModel: buildMinimalModel };
 
 function build(variant: string, { think = 0 }: Parameters): Cluster {
   return buildCluster(variant, ['T1', 'T2'], ms(think));

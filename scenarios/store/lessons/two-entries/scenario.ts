@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters, ['B']),
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...build(variant, { think: 0, rounds: 1 }, getMinimalReaders(variant)),
     disabled: ['store/timeout'],
     whenIdle: ['program/again'],

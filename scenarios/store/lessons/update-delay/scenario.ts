@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  smallest: (variant) => ({
+  minimalModel: (variant) => ({
     ...buildCluster(variant, {}, MINIMAL_PRICES),
     disabled: ['store/timeout', 'program/poll'],
     eager: ['server>B'],

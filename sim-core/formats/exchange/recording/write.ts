@@ -4,7 +4,7 @@
  */
 import { canonical, type Json } from '../../../base/json.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
-import { utf8Length } from '../../../base/text/utf8.ts';
+import { utf8Length } from '../../../base/text/utf8-length.ts';
 import { readAnnotation } from '../../../trace/annotation-columns.ts';
 import { getContent, hasLogicalTime, STEP } from '../../../trace/annotations.ts';
 import { getEndMargin, type NodeInfo } from '../../../trace/columns.ts';
