@@ -7,17 +7,23 @@ import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { generateDeclarations } from '../scripts/update/declared.ts';
 import { findStale } from '../scripts/update/files.ts';
 import { findMistakes } from '../scripts/update/lessons.ts';
-import { generateFamilyLists, generateLessonLists } from '../scripts/update/lists.ts';
+import { generateLessonLists } from '../scripts/update/lists.ts';
 import { SCENARIOS } from './all.ts';
 import { THEMES } from './cards.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { FAMILIES } from './families.ts';
 import { loadAllScenarios, loadScenariosFor } from './load.ts';
+import { SYSTEMS } from './systems.ts';
+import { findFamilies } from '../sim-core/testing/repository.ts';
 
 it('the generated lists are up to date (`npm run update`)', async () => {
   expect(findStale(await generateDeclarations(CATALOGUE.map(({ id }) => id)))).toEqual([]);
   expect(findStale(await generateLessonLists())).toEqual([]);
-  expect(findStale(await generateFamilyLists())).toEqual([]);
+});
+
+it('the list of systems has every family’s folder, under its id', () => {
+  expect(Object.keys(SYSTEMS).toSorted()).toEqual(findFamilies());
+  expect(FAMILIES.map(({ id }) => id)).toEqual(Object.keys(SYSTEMS));
 });
 
 it('no manifest or lesson has a mistake', () => {
@@ -109,7 +115,7 @@ describe('validation reports a mistake and its file for', () => {
     expect(validateLesson({ variants: [invalid as typeof variant & object, ...variants] })).toEqual(
       [
         expect.stringMatching(
-          /^scenarios\/raft\/election\/lesson\.ts: variant “[\w-]+” expects .* claim “one-king”\./,
+          /^scenarios\/raft\/lessons\/election\/lesson\.ts: variant “[\w-]+” expects .* claim “one-king”\./,
         ),
       ],
     );

@@ -45,7 +45,7 @@ it('borrows display names only from a family that the model belongs to', () => {
   const getFamily = (id: string) => SCENARIOS.find(({ lesson }) => lesson.id === id)?.family;
   expect(getFamily('models/election')?.guide.words?.says).toHaveProperty('RequestVoteReply');
   expect(getFamily('models/two-phase')).toMatchObject({ guide: {}, protocols: [] });
-  expect(getFamily('models/raft-jobs')?.protocols).toContain('raft');
+  expect(getFamily('models/raft-jobs')?.protocols).toContain('raft/protocol');
   expect(getFamily('models/abd')?.protocols).toEqual([]);
 });
 

@@ -23,8 +23,7 @@ export const WORKERS = [
 ];
 
 const WORKER_URL = /new URL\(\s*'([^']*worker\.ts)',\s*import\.meta\.url,?\s*\)/g;
-const RULE_MODULE =
-  /^(?:sim-core\/(?:protocols|authoring|conditions)|scenarios\/[\w-]+)\/(?!load\.ts)/;
+const RULE_MODULE = /^(?:sim-core\/authoring|scenarios\/[\w-]+)\/(?!load\.ts)/;
 const STARTS_WORKER = { id: /\.ts$/, code: "worker.ts'" };
 
 /**

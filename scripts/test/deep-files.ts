@@ -17,7 +17,7 @@ export function findDeepFiles(family?: string): string[] {
     if (owner !== undefined) return owner === family;
     if (
       /\b(?:chooseLessons|isDeep)\(/.test(source) ||
-      /^scenarios\/(?:models|live|challenges|rates)\b/.test(path)
+      /^scenarios\/(?:models|shared\/live|challenges|rates)\b/.test(path)
     )
       return true;
     return !path.startsWith('e2e/') && new RegExp(`\\b${family}[/:-]`).test(source);

@@ -8,7 +8,7 @@ import { sep } from 'node:path';
 import { interceptNondeterminism } from '../../cli/input/nondeterminism.ts';
 
 /** The file that steps state machines. It is on the call stack whenever a rule is running. */
-const STEPPER = ['sim-core', 'kernel', 'stepper.ts'].join(sep);
+const STEPPER = ['sim-core', 'kernel', 'parts', 'stepper.ts'].join(sep);
 
 /** Skips the file's unnamed top level, where Vitest reads the clock during each import. */
 function isInStepper(call: NodeJS.CallSite): boolean {

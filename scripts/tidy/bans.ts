@@ -112,7 +112,7 @@ export const BANS: readonly Ban[] = [
     example: ['sim-core/kernel/a.ts', 'const copy = structuredClone(state);'],
   },
   {
-    sentence: 'state machines are pure; only kernel/stepper.ts creates an actor',
+    sentence: 'state machines are pure; only stepper.ts creates an actor',
     pattern: /\bcreateActor\b/g,
     scope: 'code',
     appliesTo: (path) => isEngineFile(path) && !ACTOR_FILES.includes(path),

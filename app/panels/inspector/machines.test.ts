@@ -33,12 +33,12 @@ it('extracts a rule from its file, from its comment to its closing brace', () =>
     { verb: 'when', rule: 'canVoteFor' },
     PROTOCOL_FILES,
   )!;
-  expect(file).toBe('raft/elections.ts');
+  expect(file).toBe('raft/protocol/nodes/elections.ts');
   expect(lines.join('\n')).toMatch(/^\/\*\*\n \* One vote per term/);
   expect(lines.at(-1)).toBe('}');
   expect(PROTOCOL_FILES.get(file)!.split('\n')[line - 1]).toMatch(/^export function canVoteFor/);
   expect(findRule(raft, { verb: 'send', rule: 'appendEntries' }, PROTOCOL_FILES)?.file).toBe(
-    'raft/replication.ts',
+    'raft/protocol/nodes/replication.ts',
   );
   expect(findRule(raft, { verb: 'update', rule: 'noSuchRule' }, PROTOCOL_FILES)).toBeNull();
 });

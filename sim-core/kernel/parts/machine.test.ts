@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 
 /** Every line below "wrong" must fail to compile, and all other lines must compile. */
 const SOURCE = `
-import { defineMachine, reply, send, update, when } from '../../../sim-core/kernel/machine.ts';
+import { defineMachine, reply, send, update, when } from '../../../sim-core/kernel/parts/machine.ts';
 type Vote = { readonly type: 'vote'; readonly from: string; readonly term: number };
 type Append = { readonly type: 'append'; readonly from: string; readonly entry: string };
 type State = { readonly term: number };

@@ -104,7 +104,7 @@ function getVocabularies(files: Files): Vocabularies {
 function listFileWords(file: string, text: string, files: Files): ReadonlySet<string> {
   const parts = listImports(file, text)
     .map((imported) => files.get(imported) ?? '')
-    .filter((part) => /\/kernel\/(?:machine|chart)\.ts'/.test(part));
+    .filter((part) => /\/kernel\/parts\/machine\.ts'/.test(part));
   return new Set([text, ...parts].flatMap((each) => each.match(/\w+/g) ?? []));
 }
 

@@ -31,7 +31,7 @@ const run = kvsRun({
       },
     ],
     B: [1, { 15: kvs.lookup('shop.car') }],
-    C: [1, { 34: kvs.lookup('job.state') }],
+    C: [1, { 32: kvs.lookup('job.state') }],
   },
   script: [at(ms(39), { type: 'clog', from: 'rank0', to: 'rank1' })],
 });
