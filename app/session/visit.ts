@@ -16,7 +16,7 @@ import { mayBeOutdated } from '../../sim-core/spec/stamp.ts';
 import { loadCardsFor } from '../model/run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
-import { resolveLink } from '../../sim-core/lesson/resolve.ts';
+import { resolveLink } from '../model/run/resolve-link.ts';
 import { followGallery, isGallery } from './gallery-filter.ts';
 import { parseExploreHash, parsePageRoute } from './routes.ts';
 import { reportPageError, dismissPageError } from '../ui/failures/page-error.ts';

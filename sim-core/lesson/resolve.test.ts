@@ -4,7 +4,8 @@ import type { Lesson } from './lesson.ts';
 import { parseLink } from '../spec/schema.ts';
 import { nearest } from '../base/text/nearest.ts';
 import { compareReplay } from '../spec/replay.ts';
-import { resolveLink, resolveSpec } from './resolve.ts';
+import { resolveSpec } from './resolve.ts';
+import { resolveLink } from '../../app/model/run/resolve-link.ts';
 
 const variant = (id: string) => ({ id, title: id, ends: '', expect: {}, story: [] });
 const lesson = (id: string): Lesson => ({

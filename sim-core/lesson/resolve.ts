@@ -8,35 +8,10 @@ import { formatList } from '../base/text/format.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
 import { isModelId } from '../spec/model-id.ts';
-import type { Link, ParsedLink } from '../spec/link.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { pickEnd, type RunSpec, type Settings, type PartialSpec } from '../spec/spec.ts';
 import { validateText } from '../spec/typed-text.ts';
 import { quoted } from '../base/text/quoted.ts';
-
-/** A link that has been validated against its lesson. */
-export interface ResolvedLink {
-  readonly link: Link;
-  readonly lesson: LessonCard;
-}
-
-export function resolveLink(
-  link: ParsedLink,
-  lessons: readonly LessonCard[],
-): Result<ResolvedLink> {
-  const lesson = findLesson(link.spec.scenario, lessons);
-  if (!lesson.ok) return lesson;
-  const spec = resolveSpec(link.spec, lesson.value);
-  if (!spec.ok) return spec;
-  return ok({ link: { ...link, spec: spec.value, view: upgradeView(link) }, lesson: lesson.value });
-}
-
-/** The ring was once the table `store`, and is now part of the topology. */
-function upgradeView({ spec, view }: ParsedLink): ParsedLink['view'] {
-  const { tab, ...others } = view;
-  const namesRing = tab === 'store' && /^(?:ring\/|models\/ring-)/.test(spec.scenario);
-  return namesRing ? { ...others, show: 'topology' } : view;
-}
 
 export function findLesson<L extends { readonly id: string }>(
   id: string,

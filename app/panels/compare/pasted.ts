@@ -3,7 +3,7 @@ import { CARDS } from '../../../scenarios/cards.ts';
 import { canonical } from '../../../sim-core/base/json.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
-import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
+import { resolveLink } from '../../model/run/resolve-link.ts';
 import { pickEnd, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { diffSpecs, type ComparedSpec } from '../../session/compared-spec.ts';
 import { current } from '../../session/current.ts';

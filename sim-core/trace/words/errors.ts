@@ -1,10 +1,12 @@
-/** Errors whose names in the modelled systems do not explain themselves, with their meanings. */
+/**
+ * Error names that do not explain themselves, with their meanings. A stored recording or an imported
+ * history has no family that could supply them.
+ */
 import type { ERRNO } from '../../base/errno.ts';
 import { getOwn } from '../../base/text/fields.ts';
 import type { Names } from '../guide.ts';
 
 const MEANINGS: Names & Readonly<Record<keyof typeof ERRNO, string>> = {
-  // Flux
   EPERM: 'not permitted',
   ENOENT: 'no such key',
   EEXIST: 'already exists',
@@ -20,23 +22,19 @@ const MEANINGS: Names & Readonly<Record<keyof typeof ERRNO, string>> = {
   ETIMEDOUT: 'timed out',
   EHOSTUNREACH: 'host unreachable',
   ECANCELED: 'cancelled',
-  // ZeroMQ
   EAGAIN: 'would block',
   EFSM: 'wrong socket state',
   ENOTSOCK: 'socket closed',
   ENOTSUP: 'not supported',
   ETERM: 'context terminated',
-  // The store
   alias_already_exists: 'key exists',
   alias_not_found: 'no such key',
   no_memory: 'out of memory',
   unmatched_content: 'no match',
   unstable_hive: 'ring unstable',
   wrong_peer: 'wrong node',
-  // FlowKit
   FileNotFoundError: 'no such query',
   FlowclientConnectionError: 'request failed',
-  // MARO
   InformationUncompletedError: 'peers not found',
 };
 

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { CorrectionReport } from '../../../../sim-core/run/corrections/explain-correction.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
-import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
+import { resolveLink } from '../../../model/run/resolve-link.ts';
 import { MayDiffer } from '../../../panels/notices/MayDiffer.tsx';
 import { RUN_CARDS } from '../../../session/courses/targets.ts';
 import { reportPageError } from '../../../ui/failures/page-error.ts';

@@ -1,7 +1,7 @@
 /** Turns a pasted link into a course step, or into code from which to make steps. */
 import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
 import { quoted } from '../../../../sim-core/base/text/quoted.ts';
-import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
+import { resolveLink } from '../../../model/run/resolve-link.ts';
 import { isLiveId } from '../../../../sim-core/lesson/live.ts';
 import { isModelId } from '../../../../sim-core/spec/model-id.ts';
 import { readSketchLink } from '../../../../sim-core/sketches/notation/link.ts';
