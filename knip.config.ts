@@ -17,7 +17,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'programs/test-nodes.ts!',
     'package/{index,playwright/fixture}.ts!',
     'scripts/*.{js,ts}!',
-    'scripts/build/*.ts!',
+    'scripts/{build,tools}/*.ts!',
     'scripts/manual/plugin.ts!',
     // Scripts refer to these files by path, to bundle them or open them in a browser.
     'scripts/**/{page,*program}.{ts,css}!',

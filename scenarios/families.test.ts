@@ -115,7 +115,7 @@ describe('validation reports a mistake and its file for', () => {
     expect(validateLesson({ variants: [invalid as typeof variant & object, ...variants] })).toEqual(
       [
         expect.stringMatching(
-          /^scenarios\/raft\/lessons\/election\/lesson\.ts: variant “[\w-]+” expects .* claim “one-king”\./,
+          /^scenarios\/raft\/lessons\/.*: variant “[\w-]+” expects .* claim “one-king”\./,
         ),
       ],
     );

@@ -328,7 +328,7 @@ export class WaitForGraph {
 }
 
 /** Returns the node that a party is on. */
-export function getPartyNode(party: Party): NodeId {
+function getPartyNode(party: Party): NodeId {
   return party.split('/')[0] ?? party;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Error names that do not explain themselves, with their meanings. A stored recording or an imported
- * history has no family that could supply them.
+ * Error names that do not explain themselves, with their meanings. A stored recording or an
+ * imported history has no family that could supply them.
  */
 import type { ERRNO } from '../../base/errno.ts';
 import { getOwn } from '../../base/text/fields.ts';
