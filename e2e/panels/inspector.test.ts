@@ -34,7 +34,7 @@ test('the executed rule and the changed state are shown', async ({ page }) => {
   await open(page, SENT);
   await executed(page).getByRole('button', { name: 'begin(operation)' }).click();
   const source = page.getByRole('figure', { name: 'Source of operation' });
-  await expect(source).toContainText('store/client.machine.ts:');
+  await expect(source).toContainText('store/protocol/nodes/client.machine.ts:');
   await expect(source).toContainText('function operation(library: ClientContext');
   await executed(page).getByRole('button', { name: 'update(startRequest)' }).click();
   const other = page.getByRole('figure', { name: 'Source of startRequest' });

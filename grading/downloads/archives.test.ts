@@ -30,9 +30,10 @@ describe('an archive', () => {
       '__MACOSX/class/._answers.json': '\0',
     };
     const text = Buffer.from(zip(files)).toString('latin1').replaceAll('Zo?', 'Zo\x89');
-    const { students, unreadable } = await readDownload(
+    const { students, unreadable, notices } = await readDownload(
       toItems({ 'a.zip': Buffer.from(text, 'latin1') }),
     );
+    expect(notices).toEqual([expect.stringMatching(/encoding .* not UTF-8.*Zoë/)]);
     expect([students.map(({ called, files: [from] }) => [called, from]), unreadable]).toEqual([
       [
         ['Šárka', 'handed-in/a.zip/class/Šárka/work.zip/answers.json'],

@@ -49,7 +49,37 @@ describe('a saved e-mail', () => {
   test('is refused if its text is not in its declared charset', async () => {
     const text = toMail('z@example.org', '8bit', `Zoë: ${NAMELESS}`).replace('iso-8859-1', 'utf-8');
     const mail = Buffer.from(text, 'latin1');
-    expect(await read({ 'a.eml': mail })).toEqual({ called: ['(a.eml)'], errors: [NOT_UTF8] });
+    expect(await read({ 'a.eml': mail })).toEqual({
+      called: ['z@example.org'],
+      errors: [NOT_UTF8],
+    });
+  });
+
+  const toMailbox = (mails) =>
+    Buffer.from(mails.map((one) => `From - Mon Mar 01 10:00:00 2027\n${one}`).join('\n'), 'latin1');
+
+  test('that is garbled spoils no other mail of its mailbox', async () => {
+    const mails = [
+      `From: Ada Roe <a@example.org>\n\n\xef\xbf\xbd ${link('', '1')}\n`,
+      `From: Bob Kim <b@example.org>\nContent-Type: text/plain; charset=utf-8\n` +
+        `\nVoil\xe0 ${link('', '2')}\n`,
+      `From: Cy Teacher <c@example.org>\n\nThank you.\n`,
+    ];
+    const { students, notices } = await readDownload(toItems({ 'a.mbox': toMailbox(mails) }));
+    expect(students).toMatchObject([
+      { called: 'Ada Roe', flag: null, files: [expect.stringContaining('mail 1')] },
+      { called: 'Bob Kim', flag: NOT_UTF8 },
+    ]);
+    expect(notices).toEqual([expect.stringContaining('No link was posted by Cy Teacher.')]);
+  });
+
+  test('may have its link in a text attachment with its own charset', async () => {
+    const mail =
+      'From: Ada Roe <a@example.org>\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\nHi\n' +
+      '--b\nContent-Type: text/plain; charset=iso-8859-1\nContent-Disposition: attachment\n\n' +
+      `Voilà ${NAMELESS}\n--b--\n`;
+    const files = { 'a.eml': Buffer.from(mail, 'latin1') };
+    expect(await read(files)).toEqual({ called: ['Ada Roe'], errors: [] });
   });
 
   test('has one submission if its text and its HTML have the same link', async () => {

@@ -2,7 +2,7 @@
  * A binary min-heap. Equal items leave in an order that follows from the earlier operations.
  * Searches rely on that order, so a change to the sifting changes what they find.
  */
-export class Heap<T> {
+export class MinHeap<T> {
   private readonly items: T[] = [];
 
   constructor(private readonly compare: (a: T, b: T) => number) {}

@@ -163,7 +163,7 @@ export type StateTableSpec =
       readonly title: string;
     }
   /**
-   * A hash tree replicated between Flux nodes (ranks). Reads the part's fields `namespaces`, with
+   * A hash tree replicated between nodes. Reads the part's fields `namespaces`, with
    * their roots, and `cache`, keyed by hash.
    */
   | { readonly shape: 'tree'; readonly part: string; readonly title: string }
@@ -181,7 +181,7 @@ export type StateTableSpec =
   /** Items that move between states, and the slots of the workers that process them. */
   | StatesTableSpec
   /**
-   * Events that wait for messages, as in MARO's register table: `events` with their conditions and
+   * Events that wait for messages, in a register table: `events` with their conditions and
    * queues. The table is queried by calls to `push`.
    */
   | {

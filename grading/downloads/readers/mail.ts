@@ -1,9 +1,11 @@
 /** E-mail input. `postal-mime` decodes the parts of a mail, in the charsets that they declare. */
 import { strFromU8, strToU8 } from 'fflate';
-import PostalMime, { decodeWords, type Attachment } from 'postal-mime';
-import { decodeFileText, ENCODING_ERROR } from '../../../sim-core/base/text/file-text.ts';
+import PostalMime, { decodeWords } from 'postal-mime';
+import { ENCODING_ERROR } from '../../../sim-core/base/text/file-text.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { ENCODED_PART } from './text.ts';
+import type { Owner } from './owner.ts';
+import { findSpeaker } from './speaker.ts';
 
 /** True for a saved mail or mailbox that starts with a header. */
 export function isMail(path: string, bytes: Uint8Array): boolean {
@@ -11,20 +13,39 @@ export function isMail(path: string, bytes: Uint8Array): boolean {
   return /\.(?:eml|mbox)$/i.test(path) && /^(?:From |[\w-]+:(?!\/))/.test(start);
 }
 
-/** Returns the sender, subject and content of each mail, as text. */
-export async function readMails(bytes: Uint8Array): Promise<Result<string>> {
-  const lines: string[] = [];
+export interface Mail {
+  /** Empty if the mail names no sender. */
+  readonly sender: Owner;
+  /** The sender, the subject and the content. */
+  readonly text: Result<string>;
+}
+
+export async function readMails(bytes: Uint8Array): Promise<readonly Mail[]> {
   // A mailbox is split as bytes, because each mail has its own charsets.
-  for (const raw of strFromU8(bytes, true).split(/^From \S+ +\w{3} \w{3} .*\r?\n/m)) {
-    const mail = await PostalMime.parse(strToU8(raw, true)).catch(() => null);
-    if (mail === null) return err('This e-mail is damaged. Save it as text.');
-    const from = mail.headers.find(({ key }) => key === 'from');
-    if (from) lines.push(`From: ${from.value}`);
-    if (mail.subject) lines.push(`Subject: ${mail.subject}`);
-    lines.push('', mail.text ?? '', mail.html ?? '', ...mail.attachments.map(readAttachment));
-  }
-  const text = unfoldSenders(lines.join('\n').replaceAll(/\r\n?/g, '\n'));
-  return text.includes('\ufffd') ? err(ENCODING_ERROR) : ok(text);
+  const sources = strFromU8(bytes, true).split(/^From \S+ +\w{3} \w{3} .*\r?\n/m);
+  const mails: Mail[] = [];
+  for (const source of sources) if (source.trim() !== '') mails.push(await readMail(source));
+  return mails;
+}
+
+/** @param source has one character for each byte */
+async function readMail(source: string): Promise<Mail> {
+  const prepared = source
+    // The library applies a part's charset only if the part is shown with the body.
+    .replaceAll(/^(Content-Disposition:\s*)attachment/gim, '$1inline')
+    // A replacement character in the result then shows that a charset was wrong.
+    .replaceAll(/\xef\xbf\xbd|=EF=BF=BD/gi, '?');
+  const mail = await PostalMime.parse(strToU8(prepared, true)).catch(() => null);
+  if (mail === null) return { sender: {}, text: err('This e-mail is damaged. Save it as text.') };
+  const from = mail.headers.find(({ key }) => key === 'from');
+  const header = from ? unfoldSenders(`From: ${from.value}`) : '';
+  const lines = [header, mail.subject ? `Subject: ${mail.subject}` : '', ''];
+  lines.push(mail.text ?? '', mail.html ?? '', ...mail.attachments.map(() => ENCODED_PART));
+  const text = lines.join('\n').replaceAll(/\r\n?/g, '\n');
+  return {
+    sender: (header.includes('\ufffd') ? null : findSpeaker(header)) ?? {},
+    text: text.includes('\ufffd') ? err(ENCODING_ERROR) : ok(text),
+  };
 }
 
 /**
@@ -48,10 +69,4 @@ function unfoldSenders(text: string): string {
     const lines = header.split('\n');
     return decodeWords(lines.join('')).replaceAll('\n', ' ') + '\n'.repeat(lines.length - 1);
   });
-}
-
-function readAttachment({ mimeType, content }: Attachment): string {
-  if (typeof content === 'string') return content;
-  const text = mimeType === 'text/plain' ? decodeFileText(new Uint8Array(content)) : null;
-  return text?.ok ? text.value : ENCODED_PART;
 }

@@ -2,7 +2,7 @@
 import { decodeFileText } from '../../../sim-core/base/text/file-text.ts';
 import { formatNumber } from '../../../sim-core/base/text/format.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
-import { printable } from '../../../sim-core/base/text/quoted.ts';
+import { printable, quoted } from '../../../sim-core/base/text/quoted.ts';
 import { err, type Problem } from '../../../sim-core/base/result.ts';
 import { PACK_FORMAT } from '../../../sim-core/teaching/pack.ts';
 import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';
@@ -13,12 +13,13 @@ import { GRADESCOPE_LIST, readGradescope } from './gradescope.ts';
 import { EMPTY_FOLDER, isSkipped, readRange } from './input.ts';
 import type { DownloadFile, DownloadItem } from './input.ts';
 import { hasSubmissionLink } from './links.ts';
-import { isMail, readMails } from './mail.ts';
+import { isMail, readMails, type Mail } from './mail.ts';
 import { getFolder, getName, listAncestors, resolvePath } from './paths.ts';
 import { decodeFile, isBinary, isOwnFormat, readEntries } from './read-file.ts';
 import { MAX_FILE_BYTES, NOT_TEXT, TOO_LARGE } from './read-file.ts';
 import { isWorkbookPart, readWorkbook, WORKBOOK } from './xlsx.ts';
 import { isZip, listZip, unzipEntry, type Budget, type ZipEntry } from './zip.ts';
+import { noteSilentSpeakers } from './text.ts';
 
 /** A file, or a link that is an item of its own. */
 export interface Source {
@@ -128,7 +129,8 @@ async function readFile(file: DownloadFile, depth: number, budget: Budget): Prom
   if (!bytes.ok) return [fail(path, bytes)];
   if (isZip(bytes.value)) return readArchive(file, depth, budget);
   if (isBinary(bytes.value)) return [fail(path, NOT_TEXT, 'minor')];
-  const text = isMail(path, bytes.value) ? await readMails(bytes.value) : decodeFile(bytes.value);
+  if (isMail(path, bytes.value)) return [readMailbox(path, await readMails(bytes.value))];
+  const text = decodeFile(bytes.value);
   if (text.ok) return [readTextFile(path, text.value)];
   return [fail(path, text, isIncidental(path) ? 'minor' : 'serious')];
 }
@@ -146,7 +148,7 @@ function readTextFile(path: string, text: string): Source {
     return { ...fail(path, COURSE_FILE, 'minor'), text, isPack: true };
   }
   if (kind === 'text' && text.length > LONG_TEXT && !MAY_HAVE_WORK.test(text)) {
-    return toSource(path, [{ where: '', owner: {}, handIns: [NO_LINK] }], 'minor');
+    return toSource(path, [NOTHING], 'minor');
   }
   const entries = readEntries(text, path);
   const mayHideWork =
@@ -157,6 +159,25 @@ function readTextFile(path: string, text: string): Source {
     return { ...toSource(path, entries, mayHideWork ? 'serious' : 'none'), text };
   return toSource(path, entries, mayHideWork && !isIncidental(path) ? 'serious' : 'minor');
 }
+
+/** A mail without a link is no error beside others, because teachers write too. */
+function readMailbox(path: string, mails: readonly Mail[]): Source {
+  const sources = mails.map(({ sender, text }, index) => {
+    const { entries, weight } = text.ok ? readTextFile(path, text.value) : fail(path, text);
+    const where = mails.length > 1 ? `mail ${index + 1}` : '';
+    const placed = entries.map((one) => ({ ...one, where, ...(!text.ok && { owner: sender }) }));
+    return { sender, weight, entries: placed };
+  });
+  const posts = sources.filter(({ entries }) => entries.some((one) => one.handIns[0] !== NO_LINK));
+  if (posts.length === 0) return toSource(path, [NOTHING], 'minor');
+  const listSenders = (some: typeof sources) => some.map(({ sender }) => sender);
+  const silent = noteSilentSpeakers(listSenders(sources), listSenders(posts));
+  const isSerious = !isIncidental(path) && posts.some(({ weight }) => weight === 'serious');
+  const entries = [...posts.flatMap((one) => one.entries), ...silent];
+  return toSource(path, entries, isSerious ? 'serious' : 'minor');
+}
+
+const NOTHING: Entry = { where: '', owner: {}, handIns: [NO_LINK] };
 
 function isIncidental(path: string): boolean {
   return path
@@ -228,7 +249,19 @@ async function readMembers(
       sources.push(await readFile({ path, size: entry.size, read }, depth, budget));
     } else sources.push([bytes ? fail(path, bytes) : skipped!]);
   }
+  sources.push(noteGuessedNames(archive.path, entries));
   return sources.flat().map((source) => ({ ...source, isDerived: true }));
+}
+
+/** A folder's name may become a student's, so a name that may be garbled is reported. */
+function noteGuessedNames(path: string, entries: readonly ZipEntry[]): Source[] {
+  const guessed = entries.find(({ isNameGuessed }) => isNameGuessed);
+  if (!guessed) return [];
+  const name = guessed.name.split('/').find((part) => /\P{ASCII}/u.test(part)) ?? '';
+  const notice =
+    `The encoding of some names is not UTF-8, so letters may be wrong in ${quoted(name)}. ` +
+    'Check the names, or unpack the archive on the computer that made it and grade its folder.';
+  return [toSource(path, [{ where: '', owner: {}, handIns: [], notice }], 'none')];
 }
 
 async function readSheets(

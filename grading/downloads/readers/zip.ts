@@ -16,6 +16,8 @@ import { isSkipped, readRange, type DownloadFile } from './input.ts';
 export interface ZipEntry {
   /** Has forward slashes. A folder's name ends with one. */
   readonly name: string;
+  /** True if the name is not UTF-8. It is then read in the old default, code page 437. */
+  readonly isNameGuessed: boolean;
   readonly size: number;
   readonly packedSize: number;
   readonly offset: number;
@@ -58,6 +60,7 @@ export async function listZip(
       if (entries.length >= max) return ok(null);
       entries.push({
         name: parts.at(-1) === '' ? `${name}/` : name,
+        isNameGuessed: !entry.filenameUTF8 && entry.rawFilename.some((byte) => byte >= 0x80),
         size: entry.uncompressedSize,
         packedSize: entry.compressedSize,
         offset: entry.offset,

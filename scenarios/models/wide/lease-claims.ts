@@ -7,7 +7,7 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { violated, type Claim, type ClaimInfo } from '../../../sim-core/checkers/claims/claim.ts';
 import { firstBreach } from '../../../sim-core/checkers/claims/first-breach.ts';
 import { readFact, toWitness } from '../../../sim-core/checkers/claims/stated.ts';
-import { getWriter } from '../../locks/protocol/lease/nodes/claims.ts';
+import { getWriter } from '../../locks/protocol/lease/claims/claims.ts';
 import type { TokenChecks } from '../../locks/protocol/lease/index.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { REDIS_LOCKS } from '../../locks/lessons/documents.ts';

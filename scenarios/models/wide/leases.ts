@@ -7,7 +7,7 @@ import {
   olderTokenAfterNewer,
   tokenGrows,
   updateLost,
-} from '../../locks/protocol/lease/nodes/claims.ts';
+} from '../../locks/protocol/lease/claims/claims.ts';
 import {
   leaseHolder,
   storageServer,

@@ -146,7 +146,7 @@ export const raft: LiveSystem = {
   ],
   narrate: (bugs, size, features) => new RaftNarrator([...bugs, ...features], size),
   build(bugs, size, features, texts) {
-    assert(!texts?.['logs'], 'a start from given logs uses `raft-from-logs.ts`');
+    assert(!texts?.['logs'], 'a start from given logs uses `from-logs.ts`');
     return buildCluster(bugs, size, features);
   },
 };

@@ -29,7 +29,9 @@ export function decodeFileText(bytes: Uint8Array, isCut = false): Result<string>
   return /\S/.test(text) ? ok(text) : err(EMPTY_FILE_ERROR);
 }
 
-/** An invalid byte becomes U+FFFD. This suits a file's start, and logs, which mix encodings. */
+/**
+ * An invalid byte becomes U+FFFD. Use this only to recognise or search a file, never to show it.
+ */
 export function decodeLoosely(bytes: Uint8Array): string {
   return legacyHookDecode(bytes);
 }

@@ -7,7 +7,7 @@
  *     B     |---b---|     |--d--|    b, d
  */
 import { getInt, getItem } from '../../base/checked.ts';
-import { Heap } from '../../base/min-heap.ts';
+import { MinHeap } from '../../base/min-heap.ts';
 import type { HistoryOperation } from '../histories/history.ts';
 
 export interface Chains {
@@ -58,7 +58,7 @@ function buildChains(
   const chainOf = new Int32Array(operations.length);
   const groupOf: number[] = [];
   groups.forEach((group, number) => {
-    const open = new Heap(byEnd);
+    const open = new MinHeap(byEnd);
     const pools = new Map<number, number>();
     for (const operation of group) {
       const { begun, ended } = getItem(operations, operation);

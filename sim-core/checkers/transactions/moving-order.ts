@@ -3,7 +3,7 @@
  * Topological Sort Algorithm for Directed Acyclic Graphs", 2006). A search visits only the nodes
  * between its two ends, so it is cheap if they are near each other.
  */
-import { Heap } from '../../base/min-heap.ts';
+import { MinHeap } from '../../base/min-heap.ts';
 
 export interface OrderArc<Owner> {
   readonly from: number;
@@ -28,7 +28,7 @@ export class MovingOrder<Owner> {
     for (const arc of arcs) this.link(arc);
     this.positions = new Int32Array(times.length);
     const waiting = Int32Array.from(this.incoming, ({ length }) => length);
-    const ready = new Heap<number>((a, b) => times[a]! - times[b]! || a - b);
+    const ready = new MinHeap<number>((a, b) => times[a]! - times[b]! || a - b);
     waiting.forEach((arcsLeft, node) => arcsLeft === 0 && ready.add(node));
     let position = 0;
     for (let node = ready.take(); node !== undefined; node = ready.take()) {

@@ -8,7 +8,7 @@
  * and a field with many values cannot take it all.
  */
 import { getItem } from '../../base/checked.ts';
-import { compareCosts, Heap } from '../../base/min-heap.ts';
+import { compareCosts, MinHeap } from '../../base/min-heap.ts';
 import { PairTable } from '../states/pair-table.ts';
 import { combine, MEMORY, type Column, type Features } from './features.ts';
 import type { Checkpoint, Walk } from './walk.ts';
@@ -72,7 +72,7 @@ export class Corpus {
   private readonly firstHashes = new Map<Column, number | null>();
   /** Indices of cells, by the index of the view and the hash of its value. */
   private readonly indices = new PairTable();
-  private readonly heap = new Heap<Cell>(compareCosts);
+  private readonly heap = new MinHeap<Cell>(compareCosts);
   /** The state that is being recorded, once a cell needs it. */
   private checkpoint: Checkpoint | undefined;
   private readonly readFields = new Set([MEMORY]);

@@ -8,7 +8,7 @@
  * left. The states that need the fewest deviations from that schedule come first.
  */
 import { getItem } from '../../base/checked.ts';
-import { Heap } from '../../base/min-heap.ts';
+import { MinHeap } from '../../base/min-heap.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { holds, type Claim } from '../../checkers/claims/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
@@ -82,7 +82,9 @@ export class StateGraph implements Graph<MoveEdge> {
   /** Each state's lowest known cost, or `EXPANDED`. */
   private readonly costs: number[] = [];
   /** A state is added again when its cost falls. */
-  private readonly waiting = new Heap<WaitingState>((a, b) => a.cost - b.cost || a.state - b.state);
+  private readonly waiting = new MinHeap<WaitingState>(
+    (a, b) => a.cost - b.cost || a.state - b.state,
+  );
   private readonly predicates: Predicates;
   private readonly tasks = new Map<string, number>();
   private readonly taskOfMove = new Map<Move, number>();

@@ -6,7 +6,7 @@
  * The search has no pauses or clock readings, so it only tests a proof of the model checker. To
  * find a violation before its limit, it postpones a state that resembles many earlier ones.
  */
-import { compareCosts, Heap } from '../../base/min-heap.ts';
+import { compareCosts, MinHeap } from '../../base/min-heap.ts';
 import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claims/claim.ts';
 import { memoizeStepper } from '../../kernel/parts/memoized-stepper.ts';
@@ -82,7 +82,7 @@ class ZoneSearch {
   /** The number of violations that timed runs have tried, by claim. */
   private readonly attempts = new Map<string, number>();
   /** An expanded state stays, at an infinite cost. Taking it would reorder the ties. */
-  private readonly queue = new Heap<{ readonly state: TimedState; cost: number }>(compareCosts);
+  private readonly queue = new MinHeap<{ readonly state: TimedState; cost: number }>(compareCosts);
   /** The number of states with each outline. */
   private readonly outlines = new Map<number, number>();
   private readonly pieceHashes = new Map<number, number>();

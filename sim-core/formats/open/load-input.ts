@@ -51,14 +51,9 @@ function loadFile(
 ): Result<LoadedFile> {
   const unpacked = unpack(file, room, report);
   if (!unpacked.ok) return unpacked;
-  const text = decodeContent(unpacked.value, detected);
+  const { bytes, isCut } = unpacked.value;
+  const text = detected.is === 'journal' ? ok('') : decodeFileText(bytes, isCut);
   return text.ok ? ok({ name: file.name, detected, ...unpacked.value, text: text.value }) : text;
-}
-
-/** Logs and spans get no verdict, so one bad byte in them is no reason to refuse the file. */
-function decodeContent({ bytes, isCut }: Unpacked, { is }: Detected): Result<string> {
-  if (is === 'history' || is === 'recording') return decodeFileText(bytes, isCut);
-  return ok(is === 'journal' ? '' : decodeLoosely(bytes));
 }
 
 /** A log states the test's options within this many bytes. */

@@ -60,6 +60,26 @@ it.each(['# Crème\nP: a>m\nQ: b<m', 'Zoë: |--W(x)1--|', 'Zoë: 1 1\nS2: 1'])(
   },
 );
 
+it.each([
+  [
+    'spans',
+    JSON.stringify([
+      {
+        traceId: '1',
+        id: '2',
+        timestamp: 1,
+        duration: 1,
+        name: 'café',
+        localEndpoint: { serviceName: 'café' },
+      },
+    ]),
+  ],
+  ['a ShiViz log', 'a {"a":1}\ncafé\nb {"b":1}\nthé\n'],
+])('%s in Windows-1252 is refused', (_, text) => {
+  expect(openFiles(toFiles(Buffer.from(text))).error).toBeUndefined();
+  expect(openFiles(toFiles(Buffer.from(text, 'latin1'))).error).toContain('Save it as UTF-8');
+});
+
 it.each(['[]', '\ufeff[\r\n]\n'])('%j is an empty list', (text) => {
   expect(refuse(Buffer.from(text))).toContain('only an empty list');
   expect(openFiles(toFiles(Buffer.from(text))).error).toContain('only an empty list');

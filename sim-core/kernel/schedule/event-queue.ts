@@ -9,7 +9,7 @@
  * A cancelled entry stays in the heap until it reaches the top.
  */
 import { assert } from '../../base/assert.ts';
-import { Heap } from '../../base/min-heap.ts';
+import { MinHeap } from '../../base/min-heap.ts';
 import { compareNames } from '../../base/names.ts';
 import type { Instant } from '../../base/time.ts';
 
@@ -51,7 +51,7 @@ function compareSimultaneous(a: QueueEntry<unknown>, b: QueueEntry<unknown>): nu
 }
 
 export class EventQueue<Action> {
-  private readonly heap = new Heap<QueueEntry<Action>>(compare);
+  private readonly heap = new MinHeap<QueueEntry<Action>>(compare);
 
   /** @param tieOf draws an entry's tie-break value; if null, node names break ties */
   constructor(private readonly tieOf: ((entry: QueueEntry<Action>) => number) | null = null) {}

@@ -2,7 +2,7 @@
  * `setTimeout` and `setInterval` in virtual time. A timer has Node's fields, because programs read
  * them, and because they decide what `JSON.stringify` and `structuredClone` do with it.
  */
-import { Heap } from '../../../../sim-core/base/min-heap.ts';
+import { MinHeap } from '../../../../sim-core/base/min-heap.ts';
 import { checkFunction, type Callback } from '../core/errors.ts';
 import { host } from '../core/host.ts';
 import { DISPOSE } from '../core/symbols.ts';
@@ -22,7 +22,7 @@ interface Slot {
   entry: TimersList | null;
 }
 
-const heap = new Heap<Slot>((a, b) => a.deadline - b.deadline || a.order - b.order);
+const heap = new MinHeap<Slot>((a, b) => a.deadline - b.deadline || a.order - b.order);
 let armedCount = 0;
 /** The timers that the program has converted to numbers. */
 const byId = new Map<string, Timeout>();

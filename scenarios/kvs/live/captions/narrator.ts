@@ -1,4 +1,4 @@
-/** Captions of the live KVS: commits, lookups and faults. Watches are in `kvs-watches.ts`. */
+/** Captions of the live KVS: commits, lookups and faults. Watches are in `watches.ts`. */
 import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';

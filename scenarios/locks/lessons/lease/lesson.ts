@@ -5,7 +5,7 @@ import {
   TOKEN_GROWS,
   OLDER_TOKEN_AFTER_NEWER,
   UPDATE_LOST,
-} from '../../protocol/lease/nodes/claim-words.ts';
+} from '../../protocol/lease/claims/claim-words.ts';
 import {
   breaks,
   holds,

@@ -9,7 +9,7 @@ import {
   tokenGrows,
   olderTokenAfterNewer,
   updateLost,
-} from '../../protocol/lease/nodes/claims.ts';
+} from '../../protocol/lease/claims/claims.ts';
 import {
   leaseHolder,
   storageServer,

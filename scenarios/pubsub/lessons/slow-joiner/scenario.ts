@@ -24,7 +24,7 @@ import { question } from './question.ts';
 
 interface VariantConfig {
   readonly reports: SubscriberOptions['reports'];
-  readonly smallest: Size;
+  readonly modelSize: Size;
 }
 
 interface Size {
@@ -39,10 +39,10 @@ interface Size {
 const late: Size = { subscribers: ['A'], start: 1, news: 1, gap: 0 };
 
 const VARIANTS: Readonly<Record<Handshake['by'], VariantConfig>> = {
-  sleep: { reports: 'never', smallest: late },
-  requests: { reports: 'at once', smallest: late },
-  hello: { reports: 'when greeted', smallest: { ...late, subscribers: ['A', 'B'], start: 0 } },
-  subscriptions: { reports: 'never', smallest: { ...late, subscribers: ['A', 'B'], news: 1 } },
+  sleep: { reports: 'never', modelSize: late },
+  requests: { reports: 'at once', modelSize: late },
+  hello: { reports: 'when greeted', modelSize: { ...late, subscribers: ['A', 'B'], start: 0 } },
+  subscriptions: { reports: 'never', modelSize: { ...late, subscribers: ['A', 'B'], news: 1 } },
 };
 
 export const scenario: Scenario = {
@@ -61,13 +61,14 @@ export const scenario: Scenario = {
   }),
   minimalModel(variant) {
     const handshake = getHandshake(variant, { sleep: 1 });
-    const { smallest } = VARIANTS[handshake.by];
-    const { claims, ...small } = buildCluster(variant, handshake, smallest);
+    const { modelSize } = VARIANTS[handshake.by];
+    const { claims, ...small } = buildCluster(variant, handshake, modelSize);
     return {
       ...small,
       // Omits `last-is-heard` if a subscriber can be late. That claim then holds only because time
       // passes, and model checking ignores time.
-      claims: smallest === late ? claims.filter(({ name }) => name !== LAST_IS_HEARD.name) : claims,
+      claims:
+        modelSize === late ? claims.filter(({ name }) => name !== LAST_IS_HEARD.name) : claims,
       disabled: [],
       // Messages from P to A cannot affect B, so they are delivered immediately.
       eager: handshake.by === 'hello' ? ['P>A'] : [],

@@ -13,7 +13,7 @@ import { Calls } from './calls.ts';
 import { Cell, NULLISH, Use, Worklist, type Value } from './cell.ts';
 import { evaluate } from './expressions.ts';
 import { ANY, HeapObject } from './heap-object.ts';
-import { Heap } from './heap.ts';
+import { AbstractHeap } from './heap.ts';
 import { Modules } from './modules.ts';
 import { bind } from './patterns.ts';
 import type { Key, Scope } from './scope.ts';
@@ -30,7 +30,7 @@ export class Flow {
   /** True for code that the analysis skips, because a link goes without it. */
   readonly isOmitted: (node: AnyNode) => boolean;
   readonly worklist = new Worklist();
-  readonly heap = new Heap(this);
+  readonly heap = new AbstractHeap(this);
   readonly calls = new Calls(this);
   readonly modules = new Modules(this);
   /** The cells of each expression and member that may run, one for each scope. */

@@ -17,7 +17,7 @@ import type { Key } from './scope.ts';
 
 const INDEX = /^\d+$/;
 
-export class Heap {
+export class AbstractHeap {
   readonly objects: HeapObject[] = [];
   readonly #flow: Flow;
   readonly #escaped = new Set<Cell>();

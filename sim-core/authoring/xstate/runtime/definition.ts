@@ -36,7 +36,7 @@ export interface MachineSource {
 /** One result of `createMachine`. */
 export interface Chart {
   readonly machine: AnyStateMachine;
-  /** The id of its root state in the kernel (`machine-names.ts`). */
+  /** The id of its root state in the kernel (`names.ts`). */
   readonly kernelId: string;
   readonly stateIds: ReadonlySet<string>;
   /** The keys of all its `after`, with the longest first. */

@@ -1,6 +1,6 @@
 /**
  * Refuses code that could take another branch than in XState, because a reference is a string
- * (`machine-refs.ts`). Only the text of the machines tells a reference from a text with that value.
+ * (`refs.ts`). Only the text of the machines tells a reference from a text with that value.
  */
 import { ignoreReads } from '../../program/call-id-reads.ts';
 import { UsageError } from '../../program/errors.ts';

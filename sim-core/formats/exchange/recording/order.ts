@@ -4,7 +4,7 @@
  * the event and its node's later events are moved after that cause (Lamport, "Time, Clocks, and the
  * Ordering of Events in a Distributed System", 1978, the rules for physical clocks).
  */
-import { Heap } from '../../../base/min-heap.ts';
+import { MinHeap } from '../../../base/min-heap.ts';
 import { count } from '../../../base/text/format.ts';
 import { compareEvents, type Log } from './log.ts';
 import type { Notices } from '../notices.ts';
@@ -49,7 +49,7 @@ class Merge {
   moved = 0;
   private readonly lanes: readonly Lane[];
   /** The next event of each lane, once its cause has been merged. */
-  private readonly ready: Heap<number>;
+  private readonly ready: MinHeap<number>;
   private readonly laneOf = new Map<number, Lane>();
   /** Lanes whose next event waits for a given event. */
   private readonly waiting = new Map<number, Lane[]>();
@@ -57,7 +57,7 @@ class Merge {
 
   constructor(private readonly log: Log) {
     const { times } = log;
-    this.ready = new Heap((a, b) => compareEvents(log, a, b));
+    this.ready = new MinHeap((a, b) => compareEvents(log, a, b));
     this.isDone = new Uint8Array(times.length);
     this.lanes = groupByLane(log);
   }
