@@ -44,15 +44,27 @@ function parseOptions(args: string[]): Result<{ mutants: Mutant[]; limitSeconds:
 
 /** Returns the exit code. */
 async function tryAll(setup: TestSetup, mutants: readonly Mutant[]): Promise<number> {
+  const shallow = await tryEach(setup, mutants);
+  // The commit's share of the long loops may lack the case that catches a mutant.
+  const deep = await tryEach({ ...setup, depth: 'all' }, shallow.survivors);
+  for (const { name } of deep.survivors) print(`${name}: SURVIVED`);
+  const caught = shallow.caught + deep.caught;
+  const survived = deep.survivors.length;
+  print(`${caught} caught, ${survived} survived, ${mutants.length - caught - survived} broken`);
+  return caught === mutants.length ? 0 : 1;
+}
+
+async function tryEach(
+  setup: TestSetup,
+  mutants: readonly Mutant[],
+): Promise<{ caught: number; survivors: Mutant[] }> {
   const catches = new Map<TestResult, string>();
-  let survived = 0;
+  const survivors: Mutant[] = [];
   for (const mutant of mutants) {
     const failed = await tryMutant(setup, mutant);
     if (!failed.ok) print(`${mutant.name}: BROKEN, ${failed.error}`);
-    else if (failed.value === null) {
-      survived++;
-      print(`${mutant.name}: SURVIVED`);
-    } else {
+    else if (failed.value === null) survivors.push(mutant);
+    else {
       catches.set(failed.value, mutant.name);
       print(`${mutant.name}: caught by “${failed.value.name}”`);
     }
@@ -61,9 +73,7 @@ async function tryAll(setup: TestSetup, mutants: readonly Mutant[]): Promise<num
     print(`${catches.get(test)}: BROKEN, ${reason}`);
     catches.delete(test);
   }
-  const broken = mutants.length - catches.size - survived;
-  print(`${catches.size} caught, ${survived} survived, ${broken} broken`);
-  return catches.size === mutants.length ? 0 : 1;
+  return { caught: catches.size, survivors };
 }
 
 function print(line: string): void {

@@ -11,6 +11,8 @@ export interface TestSetup {
   readonly root: string;
   /** Vitest's own timeout cannot end an endless loop, so the process has a time limit. */
   readonly limitSeconds: number;
+  /** A value of `LIGHTCONE_DEPTH`. Defaults to the share of the present commit. */
+  readonly depth?: string;
 }
 
 export interface TestResult {
@@ -24,7 +26,7 @@ export interface TestResult {
  * a syntax error.
  */
 export async function runTests(
-  { root, limitSeconds }: TestSetup,
+  { root, limitSeconds, depth = DEPTH }: TestSetup,
   args: readonly string[],
 ): Promise<Result<TestResult[]>> {
   const report = join(root, '.cache/report.json');
@@ -39,7 +41,7 @@ export async function runTests(
   const { code, output, late } = await runCommand({
     ...tool('vitest', 'run', ...args, ...options),
     // The copy has no commit of its own.
-    env: { CI: 'true', LIGHTCONE_DEPTH: DEPTH },
+    env: { CI: 'true', LIGHTCONE_DEPTH: depth },
     cwd: root,
     limitSeconds,
   });
