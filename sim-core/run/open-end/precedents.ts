@@ -80,7 +80,7 @@ function violatesLate(
 /** Returns the ending of the first seed that matches. */
 type EndingFinder = (matches: (ending: Ending) => boolean) => Ending | undefined;
 
-function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe' | 'findHarm'> {
+export function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe' | 'findHarm'> {
   return {
     isEndless: (routine) => find((one) => one.routine === routine)?.isEndless ?? false,
     findOutlook(claim) {

@@ -22,12 +22,13 @@ const OBSERVATIONS = {
   tries: 1000,
 };
 
-function hasSettled(code) {
+const hasSettled = (code) => readTests(code).hasSettled;
+
+function readTests(code) {
   const source = toSource(`sim.role('s').onTimer('t', (me) => {
     const { n, last, goal, at } = me.state; ${code} });`);
   const program = withSettlingTest(unwrap(loadTrustedProgram(source)), source);
-  return unwrap(program.build({ variant: null, parameters: {} })).readTests(OBSERVATIONS)
-    .hasSettled;
+  return unwrap(program.build({ variant: null, parameters: {} })).readTests(OBSERVATIONS);
 }
 
 it.each([
@@ -54,6 +55,12 @@ it.each([
   ),
 ])('settles %s but not %s', (settled, open) => {
   expect([hasSettled(settled), hasSettled(open)]).toEqual([true, false]);
+});
+
+it('lets one jump of the clock pass a deadline, but not a cycle', () => {
+  const listWaits = (code) => readTests(code).crossings.map(({ wait }) => wait);
+  expect(listWaits('if (me.now() > 3_600_000);')).toEqual([expect.any(Number)]);
+  expect(listWaits('if (Math.floor(me.now() / 3_600_000) === 0);')).toEqual([null, null]);
 });
 
 it.each(['role: 1, onTimer: {}', 'role() {}, onTimer() {}'])(
