@@ -19,7 +19,7 @@ const WRITTEN = {
   'package.json': '{ "type": "module" }',
   'index.html': '<title>Page</title>',
   'vite.config.ts': 'export default {};',
-  'scripts/build/library.ts': "export { default } from './options.ts';",
+  'scripts/build/library.ts': "export { default } from '../options.ts';",
   'scripts/options.ts': `export default {
     build: { ssr: true, outDir: 'lib', rolldownOptions: { input: { command: 'cli/main.ts' } } },
   };`,

@@ -28,7 +28,7 @@ test.each([
     ['AppendEntry', 'heartbeat', 'write'],
   ],
   ['live/store', ['reply', 'compare_and_swap'], ['result', 'command']],
-  ['live/kvs', ['kvs.fence', 'kvs.load response'], ['kvs.comit', 'kvs.comit response']],
+  ['live/kvs', ['kvs.dropcache', 'kvs.load response'], ['kvs.comit', 'kvs.comit response']],
   ['live/rpc', ['request', 'tcp.fin'], ['deposit', 'ClientReply', 'recv', '']],
   ['raft/election', ['TimeoutNow'], ['RequestVotes']],
   ['classics/two-phase-commit', ['decision'], ['decisions', 'promise']],

@@ -24,7 +24,6 @@ export default protocol<Messages>('Chain replication', (sim) => {
   const state = { chain, history: [] as number[], acked: 0 };
   const servers = sim.role('server', { names: chain, state, show: [] });
   const master = sim.role('master', { state: { chain }, show: [] });
-
   const neighbour = (me: Node<typeof servers>, step: number) =>
     me.state.chain[me.state.chain.indexOf(me.name) + step];
   // A server passes an update to its successor. The tail commits it and answers the writer.
