@@ -1,7 +1,6 @@
 /**
  * Node launcher. It uses an empty VM context with only the language's built-ins, which shows that
- * the simulator needs no host APIs. Its UTF-8 library is bundled for browsers, and gets their
- * codecs.
+ * the simulator needs no host APIs.
  */
 import { createContext, runInContext } from 'node:vm';
 import type { EngineLauncher } from './engine.ts';
@@ -9,7 +8,7 @@ import type { EngineLauncher } from './engine.ts';
 export const node: EngineLauncher = {
   name: 'Node',
   async open() {
-    const context = createContext({ __proto__: null, TextEncoder, TextDecoder });
+    const context = createContext(Object.create(null) as object);
     const evaluator = {
       version: process.versions.node,
       evaluate: async (expression: string) => String(runInContext(expression, context)),

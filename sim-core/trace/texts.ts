@@ -9,9 +9,7 @@ export type ReadText = (number: number) => string;
 export function openTexts(table: TextTable): ReadText {
   return boundedCache(
     (number) =>
-      decodeUtf8(
-        table.bytes.subarray(getUint(table.starts, number), getUint(table.starts, number + 1)),
-      ),
+      decodeUtf8(table.bytes, getUint(table.starts, number), getUint(table.starts, number + 1)),
     (text) => text.length,
   );
 }

@@ -1,6 +1,6 @@
 /**
  * The length of a text in UTF-8. The kernel needs it for every message, and encoding the text with
- * a library took 30% longer.
+ * `@exodus/bytes` took 30% longer.
  */
 
 export function utf8Length(text: string): number {
