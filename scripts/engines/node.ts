@@ -11,7 +11,7 @@ export const node: EngineLauncher = {
     const context = createContext(Object.create(null) as object);
     const evaluator = {
       version: process.versions.node,
-      evaluate: async (expression: string) => String(runInContext(expression, context)),
+      evaluate: async (expression: string) => String(await runInContext(expression, context)),
       close: async () => {},
     };
     return { evaluator, where: `this process, V8 ${process.versions.v8}` };
