@@ -2,7 +2,7 @@
  * Loading of an input's files, and their dispatch to the readers of histories. The other readers
  * are in `read-input.ts`, so that `judge` starts without them.
  */
-import { decodeFileText, decodeLoosely } from '../../base/text/file-text.ts';
+import { decodeFileText, decodeLoosely, EMPTY_FILE_ERROR } from '../../base/text/file-text.ts';
 import { printable } from '../../base/text/quoted.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import type { Detected } from './detect.ts';
@@ -51,9 +51,16 @@ function loadFile(
 ): Result<LoadedFile> {
   const unpacked = unpack(file, room, report);
   if (!unpacked.ok) return unpacked;
-  const { bytes, isCut } = unpacked.value;
-  const text = detected.is === 'journal' ? ok('') : decodeFileText(bytes, isCut);
+  const text = decodeContent(unpacked.value, detected);
   return text.ok ? ok({ name: file.name, detected, ...unpacked.value, text: text.value }) : text;
+}
+
+/** A run's other files may be empty, such as the results of a test that was stopped. */
+function decodeContent({ bytes, isCut }: Unpacked, { is }: Detected): Result<string> {
+  if (is === 'journal') return ok('');
+  const text = decodeFileText(bytes, isCut);
+  const mayBeEmpty = is !== 'history' && is !== 'recording';
+  return !text.ok && text.error === EMPTY_FILE_ERROR && mayBeEmpty ? ok('') : text;
 }
 
 /** A log states the test's options within this many bytes. */
