@@ -9,10 +9,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { bundle } from '../build/bundle.ts';
-import { extractCommit, TASK_PROGRAM } from './measure/baseline.ts';
+import { bundleTaskProgram, extractCommit } from './measure/baseline.ts';
 import type { Figures } from './measure/figure.ts';
 import type { Task, TaskResult } from './measure/tasks.ts';
+import { ROOT } from '../tools/command.ts';
 
 /** Paths of the bundled task runners. `before` is null if the earlier commit is not available. */
 export interface Builds {
@@ -35,9 +35,9 @@ export async function* withBuilds(
   try {
     const before = join(folder, 'before.mjs');
     const after = join(folder, 'after.mjs');
-    writeFileSync(after, await bundle(TASK_PROGRAM, 'es'));
+    writeFileSync(after, await bundleTaskProgram(ROOT));
     const extracted = extractCommit(commit, folder);
-    if (extracted.ok) writeFileSync(before, await bundle(TASK_PROGRAM, 'es', folder));
+    if (extracted.ok) writeFileSync(before, await bundleTaskProgram(folder));
     process.stderr.write(
       extracted.ok
         ? `Comparing with commit ${commit}. Above 1, speedUp favours the current code.\n`
