@@ -55,6 +55,17 @@ describe('a saved e-mail', () => {
     });
   });
 
+  test.each([
+    'From: \xcd\xf5 <a@example.org>\n\n',
+    'From: a@example.org\n\n\xcd\xf5: ',
+    'From: a@example.org\nContent-Type: text/plain; charset=us-ascii\n\n\xcd\xf5: ',
+    'Content-Type: text/plain\nContent-Transfer-Encoding: quoted-printable\n\n=CD=F5: ',
+    'Content-Type: multipart/mixed; boundary=b\n\n--b\n\n\xcd\xf5: ',
+  ])('gets no guessed charset: %j', async (start) => {
+    const { errors } = await read({ 'a.eml': Buffer.from(`${start}${NAMELESS}\n`, 'latin1') });
+    expect(errors).toEqual([NOT_UTF8]);
+  });
+
   const toMailbox = (mails) =>
     Buffer.from(mails.map((one) => `From - Mon Mar 01 10:00:00 2027\n${one}`).join('\n'), 'latin1');
 

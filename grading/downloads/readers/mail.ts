@@ -1,7 +1,7 @@
 /** E-mail input. `postal-mime` decodes the parts of a mail, in the charsets that they declare. */
 import { strFromU8, strToU8 } from 'fflate';
 import PostalMime, { decodeWords } from 'postal-mime';
-import { ENCODING_ERROR } from '../../../sim-core/base/text/file-text.ts';
+import { ENCODING_ERROR, decodeFileText } from '../../../sim-core/base/text/file-text.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { ENCODED_PART } from './text.ts';
 import type { Owner } from './owner.ts';
@@ -30,7 +30,7 @@ export async function readMails(bytes: Uint8Array): Promise<readonly Mail[]> {
 
 /** @param source has one character for each byte */
 async function readMail(source: string): Promise<Mail> {
-  const prepared = source
+  const prepared = declareUtf8(source)
     // The library applies a part's charset only if the part is shown with the body.
     .replaceAll(/^(Content-Disposition:\s*)attachment/gim, '$1inline')
     // A replacement character in the result then shows that a charset was wrong.
@@ -42,10 +42,30 @@ async function readMail(source: string): Promise<Mail> {
   const lines = [header, mail.subject ? `Subject: ${mail.subject}` : '', ''];
   lines.push(mail.text ?? '', mail.html ?? '', ...mail.attachments.map(() => ENCODED_PART));
   const text = lines.join('\n').replaceAll(/\r\n?/g, '\n');
+  const [rawHeader = 'From:'] = /^From:.*(?:\r?\n[ \t].*)*/im.exec(source) ?? [];
+  const isSenderGarbled = header.includes('\ufffd') || !decodeFileText(strToU8(rawHeader, true)).ok;
   return {
-    sender: (header.includes('\ufffd') ? null : findSpeaker(header)) ?? {},
-    text: text.includes('\ufffd') ? err(ENCODING_ERROR) : ok(text),
+    sender: (isSenderGarbled ? null : findSpeaker(header)) ?? {},
+    text: isSenderGarbled || text.includes('\ufffd') ? err(ENCODING_ERROR) : ok(text),
   };
+}
+
+/** The headers at the start of a mail, or after a line that may be the boundary of a part. */
+const HEADERS = /(^|\n--(.+)\r?\n)((?:(?:[\w-]+:|[ \t]).*\r?\n)*)/g;
+
+/** Declares UTF-8 for each text that has no charset, where the library would guess Windows-1252. */
+function declareUtf8(source: string): string {
+  const boundaries = [...source.matchAll(/boundary="?([^";\r\n]+)/gi)].map(([, name]) => name);
+  return source.replaceAll(HEADERS, (all, start, boundary: string | undefined, headers: string) => {
+    if (boundary !== undefined && !boundaries.includes(boundary.trim())) return all;
+    if (!/^Content-Type:/im.test(headers)) {
+      return `${start}Content-Type: text/plain; charset=utf-8\n${headers}`;
+    }
+    const declared = /charset/i.test(headers)
+      ? headers.replace(/charset="?(?:us-)?ascii"?/i, 'charset=utf-8')
+      : headers.replace(/^Content-Type:\s*text\/[\w-]+/im, '$&; charset=utf-8');
+    return `${start}${declared}`;
+  });
 }
 
 /**
