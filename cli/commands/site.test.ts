@@ -150,6 +150,11 @@ test.each([
   ['wide.txt', Buffer.from(SOLVED, 'utf16le').swap16(), 'is a course'],
   ['latin.json', Buffer.from(SOLVED.replace('Why', 'Où'), 'latin1'), 'is a course'],
   ['all.zip', zipSync({ 'a.json': Buffer.from(SOLVED) }), 'contains a.json, which is a course'],
+  [
+    'cut.zip',
+    zipSync({ 'a.txt': Buffer.from('a'), 'b.json': Buffer.from(SOLVED) }).slice(0, -30),
+    'contains a file, which is a course',
+  ],
   ['more.json.gz', gzipSync(SOLVED), 'contains a compressed file'],
   ['lesson.ts', LESSON, 'has code with a marked solution'],
   ['courses/step.json', withCode(LESSON), 'has code with a marked solution'],

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { gunzipSync, inflateRawSync } from 'node:zlib';
 import { checkStarter } from '../../grading/check-starter.ts';
 import { isZip, listZip, unzipEntry } from '../../grading/downloads/readers/zip.ts';
 import { decodeLoosely } from '../../sim-core/base/text/file-text.ts';
@@ -128,11 +128,13 @@ async function* listContents(bytes: Buffer, text: string): AsyncGenerator<[strin
     const unpacked = field === 'code' ? unpackCode(packed) : unpackText(packed, MAX_PACK_SIZE);
     if (unpacked.ok) yield ['a link', Buffer.from(unpacked.value)];
   }
-  if (bytes[0] === 0x1f && bytes[1] === 0x8b) yield ['a compressed file', gunzip(bytes)];
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+    yield ['a compressed file', decompress(gunzipSync, bytes)];
   if (!isZip(bytes)) return;
   const read = async (start: number, end: number) => bytes.subarray(start, end);
   const file = { path: '', size: bytes.length, read };
   const entries = await listZip(file, MAX_ENTRIES);
+  if (!entries.ok) yield* salvageZip(bytes);
   for (const entry of (entries.ok && entries.value) || []) {
     if (entry.size > MAX_BYTES) continue;
     const content = await unzipEntry(file, entry, { entries: MAX_ENTRIES, bytes: MAX_BYTES });
@@ -140,10 +142,22 @@ async function* listContents(bytes: Buffer, text: string): AsyncGenerator<[strin
   }
 }
 
+const ZIP_ENTRY = 'PK\x03\x04';
+
+/** Other tools open an archive whose directory is damaged, so its entries are searched too. */
+function* salvageZip(bytes: Buffer): Generator<[string, Buffer]> {
+  let at = 0;
+  for (let found = 0; found < MAX_ENTRIES && at >= 0 && at + 30 < bytes.length; found++) {
+    const start = at + 30 + bytes.readUInt16LE(at + 26) + bytes.readUInt16LE(at + 28);
+    yield ['a file', decompress(inflateRawSync, bytes.subarray(start))];
+    at = bytes.indexOf(ZIP_ENTRY, start);
+  }
+}
+
 /** Returns nothing for a file that is damaged or too large. */
-function gunzip(bytes: Buffer): Buffer {
+function decompress(inflate: typeof gunzipSync, bytes: Buffer): Buffer {
   try {
-    return gunzipSync(bytes, { maxOutputLength: MAX_BYTES });
+    return inflate(bytes, { maxOutputLength: MAX_BYTES });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === undefined) throw error;
     return Buffer.alloc(0);
