@@ -9,7 +9,7 @@ import { DEFAULT_SETTINGS, isLiveId, type LiveSettings } from '../../lesson/live
 import { withoutEdits } from '../../spec/spec.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { runCluster } from '../run.ts';
-import type { NarratedOptions } from './captions/narrator.ts';
+import type { CommentedOptions } from './captions/commentator.ts';
 
 /** Durations in real seconds at normal speed. */
 const SECONDS = {
@@ -23,7 +23,8 @@ const MAX_EVENTS = 30_000;
 
 export function findLiveSettings(prepared: PreparedRun): LiveSettings {
   const { cluster, spec } = prepared;
-  const { read: _, refuse: __, narrate: ___, ...declared }: NarratedOptions = cluster.live ?? {};
+  const options: CommentedOptions = cluster.live ?? {};
+  const { read: _, refuse: __, narrate: ___, comment: ____, ...declared } = options;
   if (isLiveId(spec.scenario)) return { ...DEFAULT_SETTINGS, ...declared };
   const traffic = new Traffic();
   const bounds = { ...cluster.bounds, events: MAX_EVENTS };

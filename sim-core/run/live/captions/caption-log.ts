@@ -170,12 +170,13 @@ export class CaptionLog {
 }
 
 export function toCaption(draft: Draft, id: number, at: Micros): Caption {
-  const { kind, tone, claim, mark, race, isWait, isBeat } = draft;
+  const { kind, tone, claim, mark, events, race, isWait, isBeat } = draft;
   const text = startSentence(draft.text);
   const reason = startSentence(draft.reason);
   const finding = { ...(tone && { tone }), ...(claim !== undefined && { claim }) };
-  const extras = { ...(mark && { mark }), ...(race && { race }), ...(isWait && { isWait }) };
-  return { id, at, kind, text, reason, ...finding, ...extras, ...(isBeat && { isBeat }) };
+  const evidence = { ...(mark && { mark }), ...(events && { events }), ...(race && { race }) };
+  const pacing = { ...(isWait && { isWait }), ...(isBeat && { isBeat }) };
+  return { id, at, kind, text, reason, ...finding, ...evidence, ...pacing };
 }
 
 function getRank({ kind, tone }: Draft): number {

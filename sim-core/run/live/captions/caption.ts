@@ -20,6 +20,8 @@ export interface Caption extends CaptionText {
   readonly claim?: string;
   /** The caption's disc in the timeline: an index in the whole run, and a few words or ''. */
   readonly mark?: { readonly event: number; readonly label: string };
+  /** Other events that the caption rests on, as indexes in the whole run. They stay in view. */
+  readonly events?: readonly number[];
   readonly race?: Race;
   /** True if only time has to pass until the next caption, as before a timeout. */
   readonly isWait?: true;
@@ -48,6 +50,8 @@ export interface Narration {
   readonly history: readonly Caption[];
   /** One of the history's captions, worded for the view's time. Null until something happens. */
   readonly current: Caption | null;
+  /** If the run makes no progress: a few words for the header, such as "2 calls are stuck". */
+  readonly stall?: string;
 }
 
 /** Returns the rest of a sentence that is too long for the first line, or ''. */

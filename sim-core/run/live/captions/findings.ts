@@ -28,6 +28,7 @@ export function tellVerdict(verdict: Verdict, prepared: PreparedRun, guide: Guid
     claim: verdict.claim,
     text: `${describeVerdict(verdict, tone === 'violated', guide)}.`,
     reason: verdict.sentence,
+    events: verdict.witness,
     ...(event !== undefined && {
       mark: { event, label: tone === 'violated' ? 'violation' : tone },
     }),

@@ -34,6 +34,8 @@ export interface Narrator {
   nameCall?(call: Call): string;
   /** Returns the present obstacle of an open call as a sentence, or null if it has none. */
   explainWait?(call: Call, scene: Scene, generic: string | null): string | null;
+  /** Returns a few words if work other than a call is stuck: "The resize is stuck". */
+  findStall?(scene: Scene): string | null;
   /** Has the last word on the current caption, which already mentions a call that waits. */
   reword?(current: Draft, scene: Scene): Wording;
 }

@@ -5,12 +5,13 @@
 import { canonical } from '../../../../base/json.ts';
 import type { Micros } from '../../../../base/time.ts';
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
-import { isInTransit, type TraceEvent } from '../../../../trace/event.ts';
+import { isInTransit, type EventKind, type TraceEvent } from '../../../../trace/event.ts';
 import { isFaultEvent } from '../../../../trace/faults/event-kinds.ts';
 import { getActor } from '../../../../trace/words/facts.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { findCaller } from '../../../story/operations.ts';
 import type { CaptionText } from '../caption.ts';
+import type { CommentedOptions, Commentator } from '../commentator.ts';
 import type { Call, Draft, Scene } from '../narrator.ts';
 import { startSentence } from '../node-words.ts';
 import { nameCallOf } from '../tell-calls.ts';
@@ -32,11 +33,13 @@ const SECONDS = { reading: 3, beforeStart: 1 } as const;
 const MAX_REPEATS = 3;
 const MAX_LOSSES = 2;
 const MAX_KEY_NEWS = 8;
+const BOOKKEEPING: readonly EventKind[] = ['step', 'take', 'timerSet', 'timerCancelled'];
 
 class LessonNarrator implements ScriptNarrator {
   readonly readingTime: Micros;
   private readonly script: Script;
   private readonly machines: MachineNews;
+  private readonly commentator: Commentator | undefined;
   private readonly callers = new WeakMap<TraceEvent, string>();
   /** The events that the story's patterns match. */
   private readonly decisive = new WeakSet<TraceEvent>();
@@ -49,6 +52,8 @@ class LessonNarrator implements ScriptNarrator {
   private readonly marks = new Map<string, string>();
   private keyNews = 0;
   private news: News[] = [];
+  /** The events of this instant, if the lesson has a commentator. */
+  private events: TraceEvent[] = [];
   private toldAt: Micros = -Infinity;
 
   constructor(
@@ -58,6 +63,8 @@ class LessonNarrator implements ScriptNarrator {
   ) {
     this.script = new Script(prepared);
     this.machines = new MachineNews(prepared, telling);
+    const options: CommentedOptions = prepared.cluster.live ?? {};
+    this.commentator = options.comment?.();
     this.readingTime = SECONDS.reading * pace;
   }
 
@@ -74,6 +81,7 @@ class LessonNarrator implements ScriptNarrator {
     const isTurn = isFaultEvent(kind) && kind !== 'linkDown' && kind !== 'weather';
     if (isTurn && !this.script.isFollowed) this.repeats.clear();
     if (this.script.see(event, entered)) this.decisive.add(event);
+    if (this.commentator && !BOOKKEEPING.includes(kind)) return this.events.push(event) > 0;
     if (this.decisive.has(event) || why === 'you' || this.machines.isStep(event)) return true;
     if (this.telling.guide.transport?.includes(event.type)) return false;
     const tellsSends = this.telling.guide.words?.isLiteral === true || this.toldAt < 0;
@@ -112,7 +120,12 @@ class LessonNarrator implements ScriptNarrator {
   tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[] {
     const lines = this.script.takeLines(breaches);
     const actions = told.filter(({ kind }) => kind === 'action');
-    const findings = this.tellFindings(told, breaches, lines);
+    const comments = this.commentator?.tell(this.events, this.telling.scene) ?? [];
+    const unworded = breaches.filter(({ claim }) => !comments.some((one) => one.claim === claim));
+    const findings = [
+      ...this.tellFindings(told, unworded, lines),
+      ...comments.filter(({ kind }) => kind === 'finding'),
+    ];
     const causes = [...this.causes.values()];
     const beats = lines.filter((line) => !causes.includes(line)).map((line) => this.tellLine(line));
     const key = this.tellKeyNews(lines).map((draft) => this.foldRoutine(draft));
@@ -121,9 +134,11 @@ class LessonNarrator implements ScriptNarrator {
       actions.every(({ call, mark, update }) => update && !call && !mark) &&
       this.telling.scene.queued.length === 0;
     const hasRoom = key.length + lines.length === 0 && (actions.length === 0 || isAnswered);
-    const others = hasRoom ? this.tellOtherNews() : [];
+    const own = comments.filter(({ kind }) => kind !== 'finding' && lines.length === 0);
+    const others = hasRoom && !this.commentator ? this.tellOtherNews() : own;
     const drafts = [...actions, ...key, ...others, ...beats, ...findings];
     this.news = [];
+    this.events = [];
     this.machines.endInstant();
     if (drafts.length > 0) this.toldAt = this.telling.scene.now;
     return drafts;
@@ -137,6 +152,8 @@ class LessonNarrator implements ScriptNarrator {
   }
 
   explainEnd(draft: Draft, verdict: Verdict): Draft {
+    const own = this.commentator?.tellEnd?.(verdict, this.telling.scene);
+    if (own && draft.reason === verdict.sentence) return { ...draft, ...own };
     const line = this.causes.get(verdict.claim) ?? this.script.findLastLine(verdict);
     const fits = line && keepSentences(line.text) !== '';
     return {
