@@ -14,7 +14,8 @@ export interface CommentedOptions extends NarratedOptions {
 export interface Commentator {
   /**
    * Gets the events of every instant, without steps. A draft of the kind `finding`, with
-   * its `claim`, tells a violation in place of the checker's sentence, and may tell a repeat.
+   * its `claim`, tells a violation in place of the checker's sentence, and may tell a repeat. A
+   * draft with a `call` replaces the generic caption of that call's result.
    */
   tell(events: readonly TraceEvent[], scene: Scene): readonly Draft[];
   /** Words a claim that is violated when the run is finished, or returns null. */

@@ -120,21 +120,25 @@ class LessonNarrator implements ScriptNarrator {
   tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[] {
     const lines = this.script.takeLines(breaches);
     const actions = told.filter(({ kind }) => kind === 'action');
-    const comments = this.commentator?.tell(this.events, this.telling.scene) ?? [];
+    const comments = this.listComments(lines);
     const unworded = breaches.filter(({ claim }) => !comments.some((one) => one.claim === claim));
     const findings = [
       ...this.tellFindings(told, unworded, lines),
       ...comments.filter(({ kind }) => kind === 'finding'),
     ];
     const causes = [...this.causes.values()];
-    const beats = lines.filter((line) => !causes.includes(line)).map((line) => this.tellLine(line));
-    const key = this.tellKeyNews(lines).map((draft) => this.foldRoutine(draft));
+    const beats = lines
+      .filter((line) => !causes.includes(line) && !comments.some((one) => isToldBy(line, one)))
+      .map((line) => this.tellLine(line));
+    const key = this.tellKeyNews(lines)
+      .filter(({ call }) => !call || !comments.some((one) => one.call === call))
+      .map((draft) => this.foldRoutine(draft));
     // A command without a call has only its effects to show.
     const isAnswered =
       actions.every(({ call, mark, update }) => update && !call && !mark) &&
       this.telling.scene.queued.length === 0;
     const hasRoom = key.length + lines.length === 0 && (actions.length === 0 || isAnswered);
-    const own = comments.filter(({ kind }) => kind !== 'finding' && lines.length === 0);
+    const own = comments.filter(({ kind }) => kind !== 'finding');
     const others = hasRoom && !this.commentator ? this.tellOtherNews() : own;
     const drafts = [...actions, ...key, ...others, ...beats, ...findings];
     this.news = [];
@@ -153,7 +157,8 @@ class LessonNarrator implements ScriptNarrator {
 
   explainEnd(draft: Draft, verdict: Verdict): Draft {
     const own = this.commentator?.tellEnd?.(verdict, this.telling.scene);
-    if (own && draft.reason === verdict.sentence) return { ...draft, ...own };
+    // A broken assumption stays the reason.
+    if (own) return { ...draft, ...own, ...(draft.isUncut && { reason: draft.reason }) };
     const line = this.causes.get(verdict.claim) ?? this.script.findLastLine(verdict);
     const fits = line && keepSentences(line.text) !== '';
     return {
@@ -164,6 +169,20 @@ class LessonNarrator implements ScriptNarrator {
 
   tellCleanEnd(verdicts: readonly Verdict[]): Draft {
     return summariseVerdicts(verdicts, this.prepared, this.script, this.telling);
+  }
+
+  /** The story's lines outrank all comments but findings. An unchecked claim has no finding. */
+  private listComments(lines: readonly ScriptLine[]): Draft[] {
+    const { claims } = this.prepared.cluster;
+    const comments = this.commentator?.tell(this.events, this.telling.scene) ?? [];
+    return comments.flatMap((draft): Draft[] => {
+      if (claims.some(({ name }) => name === draft.claim))
+        return [lines.length > 0 ? { ...draft, isBeat: true } : draft];
+      if (lines.length > 0) return [];
+      if (draft.kind !== 'finding') return [draft];
+      const { tone: _, claim: __, mark, ...plain } = draft;
+      return [{ ...plain, kind: 'result', ...(mark && { mark: { ...mark, label: '' } }) }];
+    });
   }
 
   /** A node may record its decision again, as for each copy of a request. That decides nothing. */
@@ -293,6 +312,10 @@ class LessonNarrator implements ScriptNarrator {
     if (this.telling.guide.words?.isLiteral) return !isFollowed || isSilent;
     return isSilent && !isFollowed && (event.kind !== 'send' || this.toldAt < 0);
   }
+}
+
+function isToldBy({ event }: ScriptLine, { mark }: Draft): boolean {
+  return mark?.event === event;
 }
 
 /** This narrator limits repeats itself, and each caption that it tells gets an entry. */
