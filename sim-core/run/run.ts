@@ -263,12 +263,13 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   const cut = exceeded !== null || ended === 'steps' || spec.open === true;
   const { events, lastEventAt } = outcome;
   const own = spec.ends !== undefined && { isBusy: ended === 'planned' };
+  const isAtRest = ended === 'quiet' && !cut;
   const found = monitors.verdicts({
     events,
     cut,
     lastEventAt,
     isOpen: spec.open === true,
-    isAtRest: ended === 'quiet' && !cut,
+    isAtRest,
     ...own,
   });
   const isBusy = open && ended === 'planned';
@@ -289,7 +290,7 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
     ends: outcome.at,
     ended,
     verdicts: exceeded ? [...verdicts, createCutOffVerdict(exceeded, outcome, bounds)] : verdicts,
-    measured: gauges.measured(),
+    measured: gauges.measured({ at: outcome.at, isAtRest }),
     notApplied: findNotApplied(spec, outcome),
     ...(outcome.followed && { followed: outcome.followed }),
     historyModel: cluster.claims.find((claim) => claim.historyModel)?.historyModel ?? null,

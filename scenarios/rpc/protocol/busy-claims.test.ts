@@ -62,6 +62,7 @@ describe('a short request', () => {
       callBegins('B'),
       callEnds('B'),
       callBegins('B'),
+      callEnds('B'),
       callEnds('A'),
     ];
     expect(measureEvents(longestClientWait('B'), longer)).toBe(1);

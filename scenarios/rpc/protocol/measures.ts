@@ -6,7 +6,6 @@ import {
 } from '../../../sim-core/checkers/claims/measure.ts';
 import { LEDGER_NEEDS, RequestLedger } from '../../../sim-core/checkers/histories/requests.ts';
 import { readFact } from '../../../sim-core/checkers/claims/stated.ts';
-import { isLeftOpen } from '../../../sim-core/trace/event.ts';
 import type { ExecutionScope } from '../../../sim-core/checkers/exactly-once.ts';
 import {
   DONE_TWICE,
@@ -20,32 +19,26 @@ export function timesWorked(): Measure {
   return eventCount(TIMES_WORKED, (event) => readFact(event, 'executed') !== null, ['executed']);
 }
 
-/**
- * Longest time until a call got its reply or was abandoned. Null if a call is still open at the end
- * of the run.
- */
 export function longestCall(): Measure {
-  const longest = longestWait(LONGEST_WAIT, ({ kind }) => kind === 'begin' || kind === 'end');
-  return {
-    ...longest,
-    gauge() {
-      const gauge = longest.gauge();
-      let isOpen = false;
-      return {
-        eventKinds: ['begin', 'end'],
-        see(event) {
-          gauge.see(event);
-          if (isLeftOpen(event)) isOpen = true;
-        },
-        value: () => (isOpen ? null : gauge.value()),
-      };
-    },
-  };
+  return longestWait(LONGEST_WAIT, () => true);
 }
 
 /** Counts calls that are still open or were abandoned. */
 export function neverAnswered(): Measure {
-  return eventCount(NEVER_ANSWERED, ({ kind, why }) => kind === 'end' && why === 'info', ['end']);
+  return {
+    ...NEVER_ANSWERED,
+    gauge() {
+      let calls = 0;
+      return {
+        eventKinds: ['begin', 'end'],
+        see({ kind, why }) {
+          if (kind === 'begin') calls++;
+          if (kind === 'end' && why !== 'info') calls--;
+        },
+        value: () => calls,
+      };
+    },
+  };
 }
 
 export function neverDone(): Measure {

@@ -63,5 +63,5 @@ function monitorAllEvents(monitor: Monitor): Monitor {
 type Gauge = ReturnType<Measure['gauge']>;
 
 function gaugeAllEvents(gauge: Gauge): Gauge {
-  return { see: (event) => gauge.see(event), value: () => gauge.value() };
+  return { see: (event) => gauge.see(event), value: (end) => gauge.value(end) };
 }

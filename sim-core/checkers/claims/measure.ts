@@ -3,8 +3,16 @@
  * number for it: messages sent, time until the last node was notified, or duplicated work.
  */
 import { count } from '../../base/text/format.ts';
-import { formatTime } from '../../base/time.ts';
-import type { EventKinds, Recorder, RecorderNeeds, TraceEvent } from '../../trace/event.ts';
+import { formatTime, type Micros } from '../../base/time.ts';
+import {
+  isLeftOpen,
+  type EventKinds,
+  type Recorder,
+  type RecorderNeeds,
+  type TraceEvent,
+} from '../../trace/event.ts';
+
+export const NOTHING_TO_MEASURE = 'nothing to measure';
 
 export interface MeasureInfo {
   /** A short hyphenated id, such as `messages-sent`. */
@@ -25,8 +33,17 @@ export interface Measure extends MeasureInfo {
 /** A gauge may say which events it needs, as a recorder does. The others must not affect it. */
 interface Gauge extends RecorderNeeds {
   see(event: TraceEvent): void;
-  /** Called once, at the end of the run. Returns null if there was nothing to measure. */
-  value(): number | null;
+  /**
+   * Called once, at the end of the run. Without a number, it returns null for the measure's
+   * `otherwise`, or words that apply to this run.
+   */
+  value(end: RunEnd): number | string | null;
+}
+
+export interface RunEnd {
+  readonly at: Micros;
+  /** True if nothing was left to happen, so that whatever still waits will wait forever. */
+  readonly isAtRest: boolean;
 }
 
 /** The value of a measure in one run. */
@@ -47,8 +64,13 @@ export function createGauges(measures: readonly Measure[]) {
         const { eventKinds, ignoresPayloadText } = gauge;
         return { eventKinds, ignoresPayloadText, event: (event) => gauge.see(event) };
       }),
-    measured: (): readonly Measurement[] =>
-      gauges.map(({ words, gauge }) => ({ ...words, value: gauge.value() })),
+    measured: (end: RunEnd): readonly Measurement[] =>
+      gauges.map(({ words, gauge }) => {
+        const value = gauge.value(end);
+        return typeof value === 'string'
+          ? { ...words, value: null, otherwise: value }
+          : { ...words, value };
+      }),
   };
 }
 
@@ -56,7 +78,7 @@ export function createGauges(measures: readonly Measure[]) {
 export function formatMeasurement({
   value,
   unit,
-  otherwise = 'nothing to measure',
+  otherwise = NOTHING_TO_MEASURE,
 }: Pick<Measurement, 'value' | 'unit' | 'otherwise'>): string {
   if (value === null) return otherwise;
   return unit === 'µs' ? formatTime(value) : count(value, unit);
@@ -96,54 +118,81 @@ export function eventCount(
 }
 
 /**
- * Measures from the first `begins` event to the last `ends` event, in microseconds.
- * @param eventKinds the events that the two predicates can match
+ * The value of a duration that has not ended with the run. A run at rest gives the measure's
+ * `otherwise`, and any other run only a lower bound.
  */
-export function timeBetween(
+export function describeUnfinished(soFar: Micros, { isAtRest }: RunEnd): string | null {
+  if (isAtRest) return null;
+  return soFar > 0 ? `at least ${formatTime(soFar)}` : 'not finished';
+}
+
+/**
+ * Measures from the first `begins` event until a goal is first reached, in microseconds.
+ * @param watchGoal creates a predicate for one run, which gets that event and all later ones
+ */
+export function timeUntil(
   info: Omit<MeasureInfo, 'unit'>,
   begins: (event: TraceEvent) => boolean,
-  ends: (event: TraceEvent) => boolean,
-  eventKinds?: EventKinds,
+  watchGoal: () => (event: TraceEvent) => boolean,
 ): Measure {
   return {
+    otherwise: 'forever',
     ...info,
     unit: 'µs',
     gauge() {
-      let first = -1;
-      let last = -1;
+      const reachesGoal = watchGoal();
+      let since: Micros | null = null;
+      let elapsed: Micros | null = null;
       return {
-        eventKinds,
         see(event) {
-          if (first < 0 && begins(event)) first = event.at;
-          if (first >= 0 && ends(event)) last = event.at;
+          if (since === null && begins(event)) since = event.at;
+          if (since !== null && elapsed === null && reachesGoal(event)) elapsed = event.at - since;
         },
-        value: () => (last < 0 ? null : last - first),
+        value(end) {
+          if (since === null) return NOTHING_TO_MEASURE;
+          return elapsed ?? describeUnfinished(end.at - since, end);
+        },
       };
     },
   };
 }
 
-/** Measures the longest latency of the matching operations, in microseconds. */
+/**
+ * Measures the longest wait for one of the matching operations, in microseconds. A wait ends when
+ * its caller gets a reply, gives up or crashes.
+ * @param startsClock if given, the time before the first such event does not count
+ */
 export function longestWait(
   info: Omit<MeasureInfo, 'unit'>,
   matches: (event: TraceEvent) => boolean,
+  startsClock?: (event: TraceEvent) => boolean,
 ): Measure {
   return {
+    otherwise: 'forever',
     ...info,
     unit: 'µs',
     gauge() {
-      const begun = new Map<string, number>();
-      let longest: number | null = null;
+      const open = new Map<string, Micros>();
+      let start: Micros | null = startsClock ? null : 0;
+      let longest: Micros | null = null;
       return {
-        eventKinds: ['begin', 'end'],
+        eventKinds: startsClock ? undefined : ['begin', 'end'],
         see(event) {
-          if (!matches(event)) return;
+          if (start === null && startsClock?.(event)) start = event.at;
+          if (event.kind !== 'begin' && event.kind !== 'end') return;
           const operation = `${event.node}#${event.n}`;
-          if (event.kind === 'begin') begun.set(operation, event.at);
-          const since = event.kind === 'end' ? begun.get(operation) : undefined;
-          if (since !== undefined) longest = Math.max(longest ?? 0, event.at - since);
+          if (event.kind === 'begin' && matches(event)) open.set(operation, event.at);
+          const since = event.kind === 'end' ? open.get(operation) : undefined;
+          if (since === undefined || isLeftOpen(event)) return;
+          open.delete(operation);
+          if (start !== null) longest = Math.max(longest ?? 0, event.at - Math.max(since, start));
         },
-        value: () => longest,
+        value(end) {
+          if (start === null || open.size === 0) return longest ?? NOTHING_TO_MEASURE;
+          const soFar = end.at - Math.max(Math.min(...open.values()), start);
+          const isOutdone = longest !== null && soFar <= longest && !end.isAtRest;
+          return isOutdone ? longest : describeUnfinished(soFar, end);
+        },
       };
     },
   };

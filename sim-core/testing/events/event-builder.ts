@@ -52,9 +52,11 @@ export function judgeEvents(
   return monitor.verdict({ events: builders.length, cut });
 }
 
-/** Returns the measure's value for these events. */
+/** Returns the measure's number for a run that comes to rest after these events, or null. */
 export function measureEvents(measure: Measure, builders: readonly EventBuilder[]): number | null {
   const gauge = measure.gauge();
-  builders.forEach((build, index) => gauge.see(build(index)));
-  return gauge.value();
+  const events = builders.map((build, index) => build(index));
+  for (const one of events) gauge.see(one);
+  const value = gauge.value({ at: events.at(-1)?.at ?? 0, isAtRest: true });
+  return typeof value === 'number' ? value : null;
 }

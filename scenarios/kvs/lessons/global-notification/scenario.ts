@@ -49,7 +49,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       itIsAnnounced(),
       ...contract(),
     ]),
-    measures: [messages(), propagationTime()],
+    measures: [messages(), propagationTime(size)],
   };
 }
 

@@ -39,9 +39,9 @@ export const question: Question = {
   sampled,
 
   tell(run) {
-    const wait = run.measured.find(({ name }) => name === 'longest-wait')?.value ?? 0;
-    const right = wait <= ROUND_TRIP ? 0 : wait <= ONE_SLICE ? 1 : 2;
     const { work, asks, answered } = findKeyEvents(run);
+    const wait = getWait({ asks, answered });
+    const right = wait <= ROUND_TRIP ? 0 : wait <= ONE_SLICE ? 1 : 2;
     return {
       right,
       happened: `B’s longest wait was ${formatGap(asks, answered)}.`,

@@ -7,7 +7,7 @@ import { ms } from '../../../../sim-core/base/time.ts';
 import {
   heartbeatHeardLate,
   longestSilence,
-  longestWait,
+  longestShortWait,
   shortRequestsWait,
 } from '../../protocol/flux/claims/busy-claims.ts';
 import { ALL_IS_DONE } from '../../protocol/flux/claims/claim-words.ts';
@@ -64,6 +64,6 @@ function build(variant: string, parameters: Parameters): Cluster {
       heartbeatHeardLate(PULSE, PERIOD),
       allAnswered(ALL_IS_DONE, { A: 1, B: 2 }),
     ]),
-    measures: [longestWait('count'), longestSilence(PULSE)],
+    measures: [longestShortWait('count'), longestSilence(PULSE)],
   };
 }

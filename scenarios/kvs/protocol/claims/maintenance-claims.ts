@@ -13,7 +13,7 @@ import {
   toKeySet,
 } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import {
-  timeBetween,
+  timeUntil,
   eventCount,
   type Measure,
 } from '../../../../sim-core/checkers/claims/measure.ts';
@@ -174,6 +174,14 @@ export function messages(): Measure {
   return eventCount(MESSAGES, ({ kind }) => kind === 'send');
 }
 
-export function propagationTime(): Measure {
-  return timeBetween(PROPAGATION_TIME, ({ kind }) => kind === 'begin', isBelief);
+/** Time from the announcement until each rank has learned of it. */
+export function propagationTime(ranks: number): Measure {
+  return timeUntil(
+    PROPAGATION_TIME,
+    ({ kind }) => kind === 'begin',
+    () => {
+      const knowing = new Set<string>();
+      return (event) => isBelief(event) && knowing.add(event.node).size === ranks;
+    },
+  );
 }

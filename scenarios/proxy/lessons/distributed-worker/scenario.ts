@@ -72,7 +72,7 @@ function buildCluster(variant: string, workers: number): Cluster {
     network: reliableNetwork,
     script: [],
     claims: selectClaims(lesson, variant, [loopEnds(), waitsForever(), allAsk([MASTER])]),
-    measures: [untilItIsHandled('worker_1', 'rollout')],
+    measures: [untilItIsHandled(MASTER, 'worker_1', 'rollout')],
     ends: ms(1500),
   };
 }

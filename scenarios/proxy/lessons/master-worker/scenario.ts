@@ -44,7 +44,7 @@ function buildCluster(variant: string, workers: readonly string[]): Cluster {
       waitsForTheDead(),
       workIsDone(workers),
     ]),
-    measures: [untilTheLastReply(MASTER, SUM), packings(MASTER, SUM)],
+    measures: [untilTheLastReply(MASTER, SUM, workers.length), packings(MASTER, SUM)],
     ends: seconds(2),
   };
 }

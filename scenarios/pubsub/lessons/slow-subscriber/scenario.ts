@@ -104,6 +104,6 @@ function buildCluster(variant: string, { subscribers, news, gap, mark, work }: S
       allWaitForTheSlowest(),
       allIsPublished(news),
     ]),
-    measures: [publishingTook(), longestQueue(['A', 'B'])],
+    measures: [publishingTook(news), longestQueue(subscribers, onCredit)],
   };
 }

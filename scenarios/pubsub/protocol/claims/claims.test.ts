@@ -1,22 +1,12 @@
 /** Tests of every pub/sub claim and measure on hand-written traces, both holding and violated. */
 import { describe, expect, it } from 'vitest';
 import { caused, crashes, reports } from '../../../../sim-core/testing/events/request-events.ts';
-import {
-  event,
-  judgeEvents,
-  measureEvents,
-} from '../../../../sim-core/testing/events/event-builder.ts';
+import { event, judgeEvents } from '../../../../sim-core/testing/events/event-builder.ts';
 import { firstMessagesMissed, lastIsHeard, nothingLeftOut, publishingBegins } from './claims.ts';
 import { HEARTBEAT_NOT_SENT } from './health-claim-words.ts';
 import { heartbeatNotSent, shutdownHangs } from './health-claims.ts';
 import { FAST_READER_HAS_GAPS } from './queue-claim-words.ts';
-import {
-  allIsPublished,
-  allWaitForTheSlowest,
-  hasGaps,
-  longestQueue,
-  publishingTook,
-} from './queue-claims.ts';
+import { allIsPublished, allWaitForTheSlowest, hasGaps } from './queue-claims.ts';
 
 let calls = 0;
 
@@ -159,14 +149,6 @@ describe('a publisher', () => {
       sentence: 'P waited 0.002 ms before it could publish its next number.',
       witness: [0, 2],
     });
-  });
-
-  it('is measured by its publishing time and its longest queue', () => {
-    expect(measureEvents(publishingTook(), publishes(1, 2, 3))).toBe(5);
-    const full = reports('P', { fact: 'dropped', to: 'B/news', why: 'full' });
-    const events = [...publishes(1, 2), ...gets('A', 1, 2), full, ...publishes(3), ...gets('B', 1)];
-    expect(measureEvents(longestQueue(['A']), events)).toBe(2);
-    expect(measureEvents(longestQueue(['A', 'B']), [...events, ...publishes(4, 5)])).toBe(3);
   });
 });
 

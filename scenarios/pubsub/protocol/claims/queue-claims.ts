@@ -1,5 +1,6 @@
 /** Claims and measures about full queues: missed messages and blocked publishers. */
-import { parseAddress, type NodeId } from '../../../../sim-core/base/names.ts';
+import type { NodeId } from '../../../../sim-core/base/names.ts';
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../../sim-core/base/time.ts';
 import {
@@ -10,10 +11,10 @@ import {
   type Judgement,
 } from '../../../../sim-core/checkers/claims/claim.ts';
 import { stateUntilDecided } from '../../../../sim-core/checkers/claims/monitor-state.ts';
-import { timeBetween, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { timeUntil, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { checkedAtEnd } from '../../../../sim-core/checkers/claims/memory.ts';
 import { judgeMissingEvent } from '../../../../sim-core/checkers/progress/eventually.ts';
-import { toWitness, readFact } from '../../../../sim-core/checkers/claims/stated.ts';
+import { toWitness } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { createDeliveryClaim } from './claims.ts';
 import { formatRange, listDistinct, type NumberEvent } from '../nodes/delivery-record.ts';
@@ -136,34 +137,68 @@ export function allIsPublished(news: number): Claim {
   });
 }
 
-export const publishingTook = (): Measure =>
-  timeBetween(
+/** @param last the number that the publisher sends last */
+export function publishingTook(last: number): Measure {
+  return timeUntil(
     PUBLISHING_TOOK,
-    ({ kind, type }) => kind === 'begin' && type === 'publish',
-    ({ kind, type }) => kind === 'end' && type === 'publish',
+    (event) => readPublished(event) !== null,
+    () => {
+      let number = 0;
+      return (event) => {
+        number = readPublished(event) ?? number;
+        return number === last && isPublishDone(event);
+      };
+    },
   );
+}
+
+/** Returns the number with which a call of `publish` begins. */
+function readPublished({ kind, type, data }: TraceEvent): number | null {
+  if (kind !== 'begin' || type !== 'publish') return null;
+  return Number(getFields(getFields(data)['args'] ?? null)['value']);
+}
+
+function isPublishDone({ kind, type, why }: TraceEvent): boolean {
+  return kind === 'end' && type === 'publish' && why === 'ok';
+}
 
 /**
- * Measures the longest queue of any subscriber: the messages published, minus those dropped and
- * those read.
+ * Measures the most messages that waited for one subscriber, in its connection and its socket.
+ * @param keepsUnsent true if numbers also wait at the publisher, for a subscriber's credit
  */
-export function longestQueue(subscribers: readonly NodeId[]): Measure {
+export function longestQueue(subscribers: readonly NodeId[], keepsUnsent: boolean): Measure {
   return {
     ...LONGEST_QUEUE,
     gauge() {
-      const waiting = new Map<NodeId, number>(subscribers.map((name) => [name, 0]));
-      const add = (name: NodeId, more: number): void => {
-        waiting.set(name, (waiting.get(name) ?? 0) + more);
-      };
-      let longest = 0;
+      const queues = new Map(
+        subscribers.map((name) => [name, { lastSent: 0, inFlight: 0, received: 0 }]),
+      );
+      let publishing = 0;
+      let published = 0;
+      let longest: number | null = null;
       return {
         see(event) {
-          const dropped = readFact(event, 'dropped');
-          if (dropped) add(parseAddress(dropped.to).node, -1);
-          if (event.kind !== 'end' || event.why !== 'ok') return;
-          if (event.type === 'receive') add(event.node, -1);
-          if (event.type === 'publish') for (const name of subscribers) add(name, 1);
-          longest = Math.max(longest, ...waiting.values());
+          const { kind, node, peer, type, why, data } = event;
+          publishing = readPublished(event) ?? publishing;
+          if (isPublishDone(event)) published = publishing;
+          const queue = queues.get(kind === 'send' ? peer : node);
+          if (kind === 'crash' && queue) queue.received = 0;
+          if (kind === 'crash' && !queue) {
+            published = 0;
+            for (const one of queues.values()) one.lastSent = 0;
+          }
+          if (queue && kind === 'end' && why === 'ok') queue.received--;
+          if (queue && type === 'news') {
+            if (kind === 'send') queue.lastSent = Number(getFields(data)['body']);
+            if (kind === 'send' || kind === 'duplicate') queue.inFlight++;
+            if (kind === 'deliver' || kind === 'lose') queue.inFlight--;
+            if (kind === 'deliver') queue.received++;
+          }
+          if (publishing === 0) return;
+          for (const { lastSent, inFlight, received } of queues.values()) {
+            const unsent = keepsUnsent ? Math.max(0, published - lastSent) : 0;
+            longest = Math.max(longest ?? 0, unsent + inFlight + received);
+          }
         },
         value: () => longest,
       };

@@ -104,6 +104,7 @@ export const TWO_OWNERS: ClaimInfo = {
 
 export const DATABASE_SECONDS: MeasureInfo = {
   name: 'database-seconds',
-  title: 'The database worked for',
+  title: 'Total time of the database’s queries',
   unit: 'µs',
+  otherwise: 'a query never ends',
 };

@@ -15,11 +15,11 @@ import {
   toKeySet,
 } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { statelessObserver, type Observer } from '../../../../sim-core/checkers/claims/observer.ts';
-import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { describeUnfinished, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { eventually } from '../../../../sim-core/checkers/progress/eventually.ts';
 import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../../sim-core/checkers/waiting/deadlock.ts';
-import { LEFT_OPEN, type TraceEvent } from '../../../../sim-core/trace/event.ts';
+import { isLeftOpen, LEFT_OPEN, type TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { nameError } from '../../../../sim-core/trace/words/errors.ts';
 import {
   COMPUTED,
@@ -200,20 +200,26 @@ export function isAccepted(operation = 'store'): Claim {
   return eventually(IS_ACCEPTED, observer, 'No submission was acknowledged.');
 }
 
-/** Measures the total time that the database spends on queries. @param node the database */
+/** Adds up the durations of the queries, which may overlap. @param node the database */
 export function databaseSeconds(node: string): Measure {
   return {
     ...DATABASE_SECONDS,
     gauge() {
-      const begun = new Map<number, number>();
+      const running = new Map<number, number>();
       let total = 0;
       return {
         see(event) {
           if (event.node !== node) return;
-          if (event.kind === 'begin') begun.set(event.n, event.at);
-          if (event.kind === 'end') total += event.at - (begun.get(event.n) ?? event.at);
+          if (event.kind === 'begin') running.set(event.n, event.at);
+          if (event.kind !== 'end' || isLeftOpen(event)) return;
+          total += event.at - (running.get(event.n) ?? event.at);
+          running.delete(event.n);
         },
-        value: () => total,
+        value(end) {
+          if (running.size === 0) return total;
+          const soFar = [...running.values()].reduce((sum, since) => sum + end.at - since, total);
+          return describeUnfinished(soFar, end);
+        },
       };
     },
   };

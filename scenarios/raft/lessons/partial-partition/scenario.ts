@@ -79,7 +79,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       aCommandCommits(),
       ...safety(),
     ]),
-    measures: [newLeaders()],
+    measures: [newLeaders(BREAKS_AT)],
     ends: BREAKS_AT + seconds(10),
   };
 }

@@ -228,7 +228,7 @@ export const NO_LEADER_FOR_LONG: ClaimInfo = {
 
 export const LONGEST_WAIT: MeasureInfo = {
   name: 'longest-wait',
-  title: 'Longest client wait',
+  title: 'Longest client wait after the first election',
   unit: 'µs',
 };
 
@@ -299,7 +299,7 @@ export const LOG_RECOVERY_TIME: MeasureInfo = {
   name: 'until-the-log-is-back',
   title: 'Time from the crash until the log is restored',
   unit: 'µs',
-  otherwise: 'not in this run',
+  otherwise: 'forever',
 };
 
 export const APPLIED_AGAIN: MeasureInfo = {

@@ -173,6 +173,7 @@ describe('it is violated when', () => {
 });
 
 it('new leaders are counted from the moment when the links broke', () => {
-  expect(measureEvents(newLeaders(), [leads('S1', 1)])).toBe(null);
-  expect(measureEvents(newLeaders(), [leads('S1', 1), partitionStarts(), leads('S2', 2)])).toBe(1);
+  expect(measureEvents(newLeaders(1), [leads('S1', 1)])).toBe(null);
+  const story = [leads('S1', 1), partitionStarts(), leads('S2', 2), partitionStarts()];
+  expect(measureEvents(newLeaders(1), story)).toBe(1);
 });

@@ -5,7 +5,7 @@
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
-import { formatRoundedTime, ms, type Micros } from '../../../../sim-core/base/time.ts';
+import { formatRoundedTime, ms, seconds, type Micros } from '../../../../sim-core/base/time.ts';
 import {
   holds,
   violated,
@@ -169,18 +169,22 @@ class NoLeaderLasts implements Monitor {
   }
 }
 
-export function newLeaders(): Measure {
+/** Counts the elections that are won in the ten seconds from `since`. */
+export function newLeaders(since: Micros): Measure {
+  const until = since + seconds(10);
   return {
     ...NEW_LEADERS,
     gauge() {
-      let leaders: number | null = null;
+      let leaders = 0;
       return {
-        eventKinds: ['partition', 'leads'],
+        eventKinds: ['leads'],
         see(event) {
-          if (event.kind === 'partition') leaders = 0;
-          if (leaders !== null && isFact(event, 'leads')) leaders++;
+          if (isFact(event, 'leads') && since <= event.at && event.at <= until) leaders++;
         },
-        value: () => leaders,
+        value({ at, isAtRest }) {
+          if (at < since) return null;
+          return at >= until || isAtRest ? leaders : `${count(leaders, 'leader')} so far`;
+        },
       };
     },
   };

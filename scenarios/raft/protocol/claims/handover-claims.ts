@@ -66,23 +66,11 @@ class NoLeaderForLong implements Monitor {
   }
 }
 
-/**
- * Measures a client's longest wait, ignoring the time before the first election.
- * @param client the client whose commands are measured
- */
+/** @param client the client whose commands are measured */
 export function longestClientWait(client: string): Measure {
-  return {
-    ...LONGEST_WAIT,
-    gauge() {
-      let hasLed = false;
-      const waits = longestWait(LONGEST_WAIT, ({ node }) => node === client).gauge();
-      return {
-        see(event) {
-          hasLed ||= readFact(event, 'leads') !== null;
-          if (hasLed) waits.see(event);
-        },
-        value: () => waits.value(),
-      };
-    },
-  };
+  return longestWait(
+    LONGEST_WAIT,
+    ({ node }) => node === client,
+    (event) => readFact(event, 'leads') !== null,
+  );
 }

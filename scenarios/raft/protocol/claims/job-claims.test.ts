@@ -54,10 +54,11 @@ describe('claims about jobs', () => {
     expect(judgeEvents(claim, story)).toMatchObject({ outcome, witness });
   });
 
-  it('count repeated steps if the job was reassigned', () => {
+  it('count repeated steps, unless there are none and the job was not reassigned', () => {
     const steps = [step('W1', 1), step('W1', 2), step('W2', 1), step('W2', 2), step('W2', 3)];
     expect(measureEvents(stepsRedone(fenced), [...reassigned, ...steps])).toBe(2);
-    expect(measureEvents(stepsRedone(fenced), [add, first, ...steps])).toBeNull();
+    expect(measureEvents(stepsRedone(fenced), [add, first, ...steps])).toBe(2);
+    expect(measureEvents(stepsRedone(fenced), [add, first, ...steps.slice(0, 2)])).toBeNull();
   });
 });
 
@@ -83,9 +84,9 @@ describe('a period without a leader', () => {
 
   it('counts as a client wait only after the first election', () => {
     const story = [calls('A#1', 'add'), leads('S1', 1), late(ends('A#1'), 50)];
-    const more = [...story, late(calls('A#2', 'add'), 60), late(ends('A#2'), 90)];
-    expect(measureEvents(longestClientWait('A'), story)).toBeNull();
-    expect(measureEvents(longestClientWait('A'), more)).toBe(30);
+    const more = [...story, late(calls('A#2', 'add'), 60), late(ends('A#2'), 120)];
+    expect(measureEvents(longestClientWait('A'), story)).toBe(49);
+    expect(measureEvents(longestClientWait('A'), more)).toBe(60);
   });
 });
 

@@ -102,7 +102,7 @@ export function executedTwice(): Claim {
   };
 }
 
-/** Counts repeated steps. The value is null if the job was never reassigned. */
+/** Counts repeated steps. The value is null if there are none, and the job was never reassigned. */
 export function stepsRedone(machine: StateMachine): Measure {
   return {
     ...STEPS_REDONE,
@@ -120,7 +120,7 @@ export function stepsRedone(machine: StateMachine): Measure {
           if (step !== null && seen.has(step)) redone++;
           if (step !== null) seen.add(step);
         },
-        value: () => (isReassigned ? redone : null),
+        value: () => (isReassigned || redone > 0 ? redone : null),
       };
     },
   };

@@ -1,13 +1,17 @@
 /** Recovery measures: the cost of restarting or replacing a crashed server. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import {
+  describeUnfinished,
+  NOTHING_TO_MEASURE,
+  type Measure,
+} from '../../../../sim-core/checkers/claims/measure.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { APPLIED_AGAIN, LOG_RECOVERY_TIME } from './claim-words.ts';
 import { Logs } from './logs.ts';
 import { isFact, getNumber } from './facts.ts';
 
 /**
- * Time until the server or its replacement has as many entries as were committed at the crash.
+ * Time until the server or its replacement has the entries that were committed at the crash.
  * @param successors the server itself and its possible replacements
  */
 export function logRecoveryTime(server: NodeId, successors: readonly NodeId[]): Measure {
@@ -24,9 +28,13 @@ export function logRecoveryTime(server: NodeId, successors: readonly NodeId[]): 
           if (event.kind !== 'fact') return;
           logs.see(event);
           if (crash.at === null || elapsed !== null || !successors.includes(event.node)) return;
-          if (logs.of(event.node).index >= crash.committed) elapsed = event.at - crash.at;
+          const last = logs.upTo(event.node, crash.committed);
+          if (last && crash.isCommitted(last.index, last.term)) elapsed = event.at - crash.at;
         },
-        value: () => elapsed,
+        value(end) {
+          if (crash.at === null || crash.committed === 0) return NOTHING_TO_MEASURE;
+          return elapsed ?? describeUnfinished(end.at - crash.at, end);
+        },
       };
     },
   };
@@ -47,7 +55,7 @@ export function appliedAgain(server: NodeId, successors: readonly NodeId[]): Mea
           crash.see(event);
           if (crash.at === null || !isFact(event, 'applied') || !successors.includes(event.node))
             return;
-          if (getNumber(event, 'index') <= crash.committed) times++;
+          if (crash.isCommitted(getNumber(event, 'index'), getNumber(event, 'term'))) times++;
         },
         value: () => (crash.at === null ? null : times),
       };
@@ -55,10 +63,11 @@ export function appliedAgain(server: NodeId, successors: readonly NodeId[]): Mea
   };
 }
 
-/** Tracks a server's first crash and the number of entries committed by then. */
+/** Tracks a server's first crash and the entries committed by then. */
 class FirstCrash {
   at: number | null = null;
   committed = 0;
+  private readonly terms = new Map<number, number>();
 
   constructor(private readonly server: NodeId) {}
 
@@ -67,5 +76,10 @@ class FirstCrash {
     if (event.kind === 'crash' && event.node === this.server) this.at = event.at;
     if (!isFact(event, 'applied')) return;
     this.committed = Math.max(this.committed, getNumber(event, 'index'));
+    this.terms.set(getNumber(event, 'index'), getNumber(event, 'term'));
+  }
+
+  isCommitted(index: number, term: number): boolean {
+    return this.terms.get(index) === term;
   }
 }

@@ -114,6 +114,7 @@ export const TIME_TO_DETECT: MeasureInfo = {
   name: 'time-to-detect',
   title: 'Time to detect the crash',
   unit: 'µs',
+  otherwise: 'forever',
 };
 
 export const FALSE_SUSPICIONS: MeasureInfo = {

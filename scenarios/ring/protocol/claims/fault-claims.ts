@@ -5,7 +5,11 @@ import { violated, type Claim } from '../../../../sim-core/checkers/claims/claim
 import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
 import { projectMap, toKeySet } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import type { Observer } from '../../../../sim-core/checkers/claims/observer.ts';
-import { timeBetween, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import {
+  describeUnfinished,
+  NOTHING_TO_MEASURE,
+  type Measure,
+} from '../../../../sim-core/checkers/claims/measure.ts';
 import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { StateMachine } from '../../../raft/protocol/index.ts';
 import {
@@ -122,14 +126,35 @@ export function livingMemberDropped(): Claim {
   });
 }
 
-/** @param member the member that crashes */
+/** Time from a crash until the Master first drops the member while it is down. */
 export function timeToDetect(member: string): Measure {
-  return timeBetween(
-    TIME_TO_DETECT,
-    ({ kind, node }) => kind === 'crash' && node === member,
-    (event) => readFact(event, 'noticed')?.value === member,
-    ['crash', 'noticed'],
-  );
+  return {
+    ...TIME_TO_DETECT,
+    gauge() {
+      let crashedAt: Instant | null = null;
+      let isDropped = false;
+      let result: number | string = NOTHING_TO_MEASURE;
+      return {
+        eventKinds: ['crash', 'restart', 'noticed'],
+        see(event) {
+          if (typeof result === 'number') return;
+          if (event.kind === 'crash' && event.node === member) crashedAt = event.at;
+          if (event.kind === 'restart' && event.node === member) {
+            crashedAt = null;
+            result = `${member} restarted first`;
+          }
+          if (readFact(event, 'noticed')?.value !== member) return;
+          if (crashedAt === null) isDropped = true;
+          else result = event.at - crashedAt;
+        },
+        value(end) {
+          if (typeof result === 'number' || crashedAt === null) return result;
+          if (isDropped) return `${member} was dropped before it crashed`;
+          return describeUnfinished(end.at - crashedAt, end);
+        },
+      };
+    },
+  };
 }
 
 export function falseSuspicions(): Measure {

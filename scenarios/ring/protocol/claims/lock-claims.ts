@@ -1,8 +1,13 @@
 /** Lock claims and measures for a member with two threads. */
 import type { Claim } from '../../../../sim-core/checkers/claims/claim.ts';
-import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import {
+  describeUnfinished,
+  NOTHING_TO_MEASURE,
+  type Measure,
+} from '../../../../sim-core/checkers/claims/measure.ts';
 import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { deadlockFree } from '../../../../sim-core/checkers/waiting/deadlock.ts';
+import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { DEADLOCK, RESIZE_WAITS } from './lock-claim-words.ts';
 import { LIST } from '../nodes/list.ts';
 
@@ -10,24 +15,30 @@ export function deadlock(): Claim {
   return deadlockFree(DEADLOCK);
 }
 
-/** Time from requesting the write lock to acquiring it, or null if it is never acquired. */
+/** Total time from requesting the write lock until the member acquires it or crashes. */
 export function resizeWaits(): Measure {
   return {
     ...RESIZE_WAITS,
     gauge() {
-      let since: number | null = null;
-      let waited = 0;
+      let request: TraceEvent | null = null;
+      let total: number | null = null;
       return {
         see(event) {
-          const wanted = readFact(event, 'wants');
-          if (wanted?.resource === LIST && wanted.mode === 'exclusive') since = event.at;
-          const held = readFact(event, 'holds');
-          if (since === null || held?.resource !== LIST || held.mode !== 'exclusive') return;
-          waited = event.at - since;
-          since = null;
+          if (isWriteLock(readFact(event, 'wants'))) request ??= event;
+          const isCrash = event.kind === 'crash' && event.node === request?.node;
+          if (!isCrash && !isWriteLock(readFact(event, 'holds'))) return;
+          total = (total ?? 0) + event.at - (request ?? event).at;
+          request = null;
         },
-        value: () => (since === null ? waited : null),
+        value(end) {
+          if (request === null) return total ?? NOTHING_TO_MEASURE;
+          return describeUnfinished((total ?? 0) + end.at - request.at, end);
+        },
       };
     },
   };
+}
+
+function isWriteLock(lock: { readonly resource: string; readonly mode?: string } | null): boolean {
+  return lock?.resource === LIST && lock.mode === 'exclusive';
 }

@@ -13,7 +13,7 @@ import {
 import { executedAtMostOnce } from '../../../../sim-core/checkers/exactly-once.ts';
 import { serializeState } from '../../../../sim-core/checkers/claims/monitor-state.ts';
 import { statelessObserver } from '../../../../sim-core/checkers/claims/observer.ts';
-import type { Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { describeUnfinished, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import {
   eventually,
   judgeMissingEvent,
@@ -246,8 +246,8 @@ export function theResizeBegins(): Claim {
 }
 
 /**
- * Total time from stop to resume, or null if a member is still stopped at the end. New members are
- * excluded because they had no work.
+ * Total time from each member's stop until it resumes or crashes. A member that is told to stop
+ * again stays in the same stop. New members are excluded because they had no work.
  */
 export function stoppedTime(): Measure {
   return {
@@ -255,18 +255,25 @@ export function stoppedTime(): Measure {
     gauge() {
       const worked = new Set<NodeId>();
       const since = new Map<NodeId, number>();
-      let sum = 0;
+      let total: number | null = null;
       return {
         eventKinds: ['holds', 'believes', 'crash'],
         see(event) {
           const { node, at } = event;
           if (readFact(event, 'holds')) worked.add(node);
-          if (isBelief(event, 'the ring', RING_STOPPED) && worked.has(node)) since.set(node, at);
-          if (event.kind !== 'crash' && !isBelief(event, 'the ring', 'is at work')) return;
-          sum += at - (since.get(node) ?? at);
-          since.delete(node);
+          const start = since.get(node);
+          if (start === undefined) {
+            if (isBelief(event, 'the ring', RING_STOPPED) && worked.has(node)) since.set(node, at);
+          } else if (event.kind === 'crash' || isBelief(event, 'the ring', 'is at work')) {
+            total = (total ?? 0) + at - start;
+            since.delete(node);
+          }
         },
-        value: () => (since.size === 0 ? sum : null),
+        value(end) {
+          if (since.size === 0) return total ?? 'no working member stopped';
+          const soFar = [...since.values()].reduce((sum, at) => sum + end.at - at, total ?? 0);
+          return describeUnfinished(soFar, end);
+        },
       };
     },
   };

@@ -91,6 +91,6 @@ function buildCluster(
       storeIsLinearizable({}),
       callsAreExactlyOnce(),
     ]),
-    measures: [untilAllWritten()],
+    measures: [untilAllWritten(Object.values(prices).reduce((sum, count) => sum + count))],
   };
 }

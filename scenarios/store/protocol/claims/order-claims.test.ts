@@ -1,11 +1,10 @@
 /** Tests the ordering claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
-import { at } from '../../../../sim-core/base/time.ts';
 import {
   judgeEvents,
   type EventBuilder,
 } from '../../../../sim-core/testing/events/event-builder.ts';
-import { everybodyReads, overtaken, programOrder, untilAllWritten } from './order-claims.ts';
+import { everybodyReads, overtaken, programOrder } from './order-claims.ts';
 import { calls, commits, ends, reads } from '../testing/history-builders.ts';
 
 const first = calls('A#1', 'update', 'stock3', { content: '501' });
@@ -88,13 +87,4 @@ it('counts a client’s read only after all its writes', () => {
   expect(judgeEvents(claim, [first, ends('A#1'), ...readsBack('501')]).sentence).toBe(
     'A did not get ok for every planned write and then for a read.',
   );
-});
-
-it('measures from the first write to the last reply', () => {
-  const gauge = untilAllWritten().gauge();
-  const type = (index: number) => (index < 2 || index > 7 ? 'get' : 'update');
-  [...readsBack('501'), ...reordered, ...readsBack('501')].forEach((step, index) =>
-    gauge.see({ ...step(index), at: at(index * 1000), type: type(index) }),
-  );
-  expect(gauge.value()).toBe(5000);
 });

@@ -1,4 +1,5 @@
 /** Claims about the execution order of a client's calls, and its effect on the client's reads. */
+import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
 import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
@@ -11,7 +12,7 @@ import {
   POINT_FACTS,
   type HistoryOperation,
 } from '../../../../sim-core/checkers/histories/history.ts';
-import { timeBetween, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
+import { timeUntil, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { eachEventually } from '../../../../sim-core/checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { getSession } from './authors.ts';
@@ -140,11 +141,18 @@ export function everybodyReads(writes: { readonly [client: string]: number }): C
   });
 }
 
-export function untilAllWritten(): Measure {
-  const isWrite = ({ type }: TraceEvent) => type === 'update';
-  return timeBetween(
-    UNTIL_ALL_WRITTEN,
-    (event) => event.kind === 'begin' && isWrite(event),
-    (event) => event.kind === 'end' && isWrite(event),
-  );
+/** @param writes the number of different prices that the clients write */
+export function untilAllWritten(writes: number): Measure {
+  const isWrite = ({ kind, type }: TraceEvent) => kind === 'begin' && type === 'update';
+  return timeUntil(UNTIL_ALL_WRITTEN, isWrite, () => {
+    const prices = new Map<string, string>();
+    const acknowledged = new Set<string>();
+    return (event) => {
+      const operation = `${event.node}#${event.n}`;
+      const { args = null } = getFields(event.data);
+      if (isWrite(event)) prices.set(operation, String(getFields(args)['content']));
+      const price = event.kind === 'end' && event.why === 'ok' ? prices.get(operation) : undefined;
+      return price !== undefined && acknowledged.add(price).size === writes;
+    };
+  });
 }

@@ -13,7 +13,11 @@ import {
   type Judgement,
 } from '../../../../../sim-core/checkers/claims/claim.ts';
 import { createHistoryRecorder } from '../../../../../sim-core/checkers/histories/history.ts';
-import type { Measure, MeasureInfo } from '../../../../../sim-core/checkers/claims/measure.ts';
+import {
+  describeUnfinished,
+  longestWait,
+  type Measure,
+} from '../../../../../sim-core/checkers/claims/measure.ts';
 import { NEEDS_TIME } from '../../../../../sim-core/checkers/claims/memory.ts';
 import { readFact } from '../../../../../sim-core/checkers/claims/stated.ts';
 import type { TraceEvent } from '../../../../../sim-core/trace/event.ts';
@@ -123,11 +127,8 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
   };
 }
 
-export function longestWait(operation: string): Measure {
-  return measureMaximum(LONGEST_WAIT, () => {
-    const observe = observeDurations(operation);
-    return (event) => observe(event)?.duration ?? null;
-  });
+export function longestShortWait(operation: string): Measure {
+  return longestWait(LONGEST_WAIT, ({ type }) => type === operation);
 }
 
 /** An interval without a heartbeat, with the events that bound it. */
@@ -185,28 +186,25 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
   };
 }
 
+/** The gaps include those before the first heartbeat and after the last. */
 export function longestSilence(topic: string): Measure {
-  return measureMaximum(LONGEST_SILENCE, () => {
-    const observe = observeGaps(topic);
-    return (event) => observe(event)?.length ?? null;
-  });
-}
-
-function measureMaximum(
-  info: MeasureInfo,
-  lengths: () => (event: TraceEvent) => Micros | null,
-): Measure {
   return {
-    ...info,
+    ...LONGEST_SILENCE,
     gauge() {
-      const length = lengths();
-      let max: Micros | null = null;
+      const observe = observeGaps(topic);
+      let longest = 0;
+      let last = 0;
       return {
         see(event) {
-          const sample = length(event);
-          if (sample !== null) max = Math.max(max ?? 0, sample);
+          const gap = observe(event);
+          if (!gap) return;
+          longest = Math.max(longest, gap.length);
+          last = event.at;
         },
-        value: () => max,
+        value(end) {
+          const soFar = end.at - last;
+          return soFar > longest || end.isAtRest ? describeUnfinished(soFar, end) : longest;
+        },
       };
     },
   };

@@ -47,6 +47,7 @@ export const LONGEST_SILENCE: MeasureInfo = {
   name: 'longest-silence',
   title: 'Longest time without a heartbeat',
   unit: 'µs',
+  otherwise: 'forever',
 };
 
 export const BOTH_ANSWERED: ClaimInfo = {

@@ -8,7 +8,7 @@ import {
 import {
   heartbeatHeardLate,
   longestSilence,
-  longestWait,
+  longestShortWait,
   shortRequestsWait,
 } from './busy-claims.ts';
 import { BOTH_ANSWERED } from './claim-words.ts';
@@ -93,12 +93,12 @@ describe('a busy reactor', () => {
 
   it('is measured by the longest wait and the longest heartbeat gap', () => {
     const events = [...slow, begins('B', 'B#2', 'count'), ends('B', 'B#2'), heartbeat(1)];
-    const gauges = [longestWait('count'), longestSilence('heartbeat.pulse')].map((measure) =>
+    const gauges = [longestShortWait('count'), longestSilence('heartbeat.pulse')].map((measure) =>
       measure.gauge(),
     );
     events.forEach((createEvent, index) => {
-      for (const gauge of gauges) gauge.see({ ...createEvent(index), n: index < 5 ? 0 : 1 });
+      for (const gauge of gauges) gauge.see(createEvent(index));
     });
-    expect(gauges.map((gauge) => gauge.value())).toEqual([4, 7]);
+    expect(gauges.map((gauge) => gauge.value({ at: 7, isAtRest: false }))).toEqual([4, 7]);
   });
 });

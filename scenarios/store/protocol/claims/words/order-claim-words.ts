@@ -31,4 +31,5 @@ export const UNTIL_ALL_WRITTEN: MeasureInfo = {
   name: 'until-all-written',
   title: 'Time to finish all writes',
   unit: 'µs',
+  otherwise: 'not all got a reply',
 };
