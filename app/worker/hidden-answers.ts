@@ -29,9 +29,9 @@ export function hideInView(view: LiveView, hidden: Hidden): LiveView {
     const { id, at, text } = told;
     return { id, at, kind: 'result', text, reason };
   };
-  const { intro, history, current } = view.narration;
-  const narration = { intro, history: history.map(hide), current: current && hide(current) };
-  return { ...view, narration };
+  const { history, current } = view.narration;
+  const captions = { history: history.map(hide), current: current && hide(current) };
+  return { ...view, narration: { ...view.narration, ...captions } };
 }
 
 function withoutStory(scenario: Scenario): Scenario {

@@ -6,6 +6,7 @@ import { formatRoundedTime } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import {
   holds,
+  keepFirst,
   unknown,
   violated,
   type Claim,
@@ -88,7 +89,7 @@ function requestClaim(
   return {
     ...words,
     memory: createRequestMemory(forbidden),
-    monitor() {
+    monitor(onRepeat) {
       const requests = new RequestLedger();
       let violation: Judgement | null = null;
       return {
@@ -96,7 +97,8 @@ function requestClaim(
         outcomeEvents,
         see(event) {
           const record = requests.see(event);
-          if (record && onEvent) violation ??= onEvent(record, event);
+          if (!record || !onEvent || (violation && !onRepeat)) return;
+          violation = keepFirst(violation, onEvent(record, event), onRepeat);
         },
         verdict(run) {
           const otherwise = onSuccess(requests);

@@ -8,7 +8,14 @@
  */
 import { count } from '../base/text/format.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { holds, violated, type Claim, type ClaimInfo, type Judgement } from './claims/claim.ts';
+import {
+  holds,
+  keepFirst,
+  violated,
+  type Claim,
+  type ClaimInfo,
+  type Judgement,
+} from './claims/claim.ts';
 import { projectMap, stateUntilDecided } from './claims/monitor-state.ts';
 import { readFact } from './claims/stated.ts';
 
@@ -25,7 +32,7 @@ export function lostUpdate(info: ClaimInfo): Claim {
   return {
     ...info,
     memory: { eventKinds: ['read', 'committed'] },
-    monitor() {
+    monitor(onRepeat) {
       /** The last read by client and key, and the last write by key. */
       const reads = new Map<string, VersionSighting>();
       const writes = new Map<string, VersionSighting>();
@@ -49,13 +56,10 @@ export function lostUpdate(info: ClaimInfo): Claim {
           reads.set(`${client} ${key}`, { version, event: event.index });
           if (!basis) return;
           updates++;
-          if (basis.version === version - 1 || violation) return;
+          if (basis.version === version - 1) return;
           const sentence = `${client} overwrote an update to ${key} without reading it.`;
-          violation = violated(sentence, [
-            basis.event,
-            ...(before ? [before.event] : []),
-            event.index,
-          ]);
+          const witness = [basis.event, ...(before ? [before.event] : []), event.index];
+          violation = keepFirst(violation, violated(sentence, witness), onRepeat);
         },
         state: () =>
           stateUntilDecided(

@@ -37,6 +37,8 @@ export function summariseRun(run: OpenRecording, view: LiveView, isOpen: boolean
     });
     return { tone: worst.tone, words: isLater ? `Later: ${words}` : words };
   }
+  const { stall } = view.narration;
+  if (stall !== undefined) return { tone: 'unknown', words: stall };
   if (!isOpen) return { tone: 'holds', words: getChipText(run) };
   return { tone: 'holds', words: 'No violation so far' };
 }

@@ -4,6 +4,7 @@ import { count } from '../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -25,7 +26,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
   return {
     ...SHORT_REQUESTS_WAIT,
     memory: NEEDS_TIME,
-    monitor() {
+    monitor(onRepeat) {
       let begun: TraceEvent | null = null;
       /**
        * For each server part, the last request that it executed for another client since this call
@@ -65,7 +66,11 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           if (took <= within || blocker === '') return;
           const duration = `${client}’s call took ${formatRoundedTime(took)}`;
           const sentence = `${duration} and waited behind ${blocker}.`;
-          violation ??= violated(sentence, [begun.index, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [begun.index, event.index]),
+            onRepeat,
+          );
         },
         verdict() {
           if (violation) return { ...violation, premises: ended };
@@ -86,7 +91,7 @@ export function replyForAnother(): Claim {
   return {
     ...REPLY_FOR_ANOTHER,
     memory: { eventKinds: ['begin', 'deliver'] },
-    monitor() {
+    monitor(onRepeat) {
       const begins = new Map<string, TraceEvent>();
       const clients = new Set<NodeId>();
       let replies = 0;
@@ -103,7 +108,7 @@ export function replyForAnother(): Claim {
           replies++;
           if (begin.node === node) return;
           const sentence = `${node} got the reply to ${begin.node}’s request ${request}.`;
-          violation ??= violated(sentence, [begin.index, index]);
+          violation = keepFirst(violation, violated(sentence, [begin.index, index]), onRepeat);
         },
         state: () =>
           stateUntilDecided(violation, [projectMap(begins, ({ node }) => node), clients]),

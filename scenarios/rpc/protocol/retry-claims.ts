@@ -7,6 +7,7 @@ import type { NodeId } from '../../../sim-core/base/names.ts';
 import { count } from '../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -47,7 +48,7 @@ export function lateReplyTaken(): Claim {
   return {
     ...LATE_REPLY_TAKEN,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onRepeat) {
       const history = createHistoryRecorder();
       let replies = 0;
       let violation: Judgement | null = null;
@@ -60,7 +61,11 @@ export function lateReplyTaken(): Claim {
           const got = getNumber(ended.value);
           if (asked === got) return;
           const sentence = `${ended.node} sent request ${asked} but accepted the reply to ${got}.`;
-          violation ??= violated(sentence, [ended.begun, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [ended.begun, event.index]),
+            onRepeat,
+          );
         },
         state: () => stateUntilDecided(violation, history),
         verdict() {
@@ -160,7 +165,7 @@ function afterGivingUp(
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', eventKinds] },
-    monitor() {
+    monitor(onRepeat) {
       const history = createHistoryRecorder();
       /** For each abandoned request, the event in which its client gave up. */
       const abandoned = new Map<string, TraceEvent>();
@@ -175,7 +180,11 @@ function afterGivingUp(
           const request = readFact(event, 'executed')?.request ?? event.request;
           const end = abandoned.get(request);
           if (!end || !isViolation(event, end.node)) return;
-          violation ??= violated(`${request} ${violationText}.`, [end.index, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(`${request} ${violationText}.`, [end.index, event.index]),
+            onRepeat,
+          );
         },
         state: () =>
           stateUntilDecided(violation, [history, projectMap(abandoned, ({ node }) => node)]),

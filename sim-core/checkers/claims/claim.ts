@@ -44,8 +44,11 @@ export interface Claim {
   readonly historyModel?: HistoryModel;
   /** True for a user's claim that reads the marks or operations, perhaps all pairs of them. */
   readonly readsHistory?: boolean;
-  /** Creates a monitor for one run. */
-  monitor(): Monitor;
+  /**
+   * Creates a monitor for one run. Its verdict reports the first violation.
+   * @param onRepeat gets each later violation, for the captions of a live run
+   */
+  monitor(onRepeat?: RepeatListener): Monitor;
   /** State for model checking. If omitted, the model checker never merges two runs. */
   readonly memory?: ClaimMemory | typeof NEEDS_TIME;
   /** For a claim about states: the test that the model checker applies to each state. */
@@ -61,6 +64,8 @@ export interface Claim {
   /** The nodes that count as crashed if they stay paused or cut off. By default, all do. */
   readonly mayBeAbsent?: readonly string[];
 }
+
+export type RepeatListener = (violation: Judgement) => void;
 
 export interface HistoryModel {
   /** The name of a model. */
@@ -310,4 +315,14 @@ export function violated(sentence: string, witness: readonly number[], premises 
 
 export function unknown(sentence: string, witness: readonly number[] = []): Judgement {
   return { outcome: 'unknown', sentence, witness, premises: 0 };
+}
+
+/** Returns the violation for the verdict, and passes a later one on. */
+export function keepFirst(
+  first: Judgement | null,
+  next: Judgement | null,
+  onRepeat: RepeatListener | undefined,
+): Judgement | null {
+  if (first && next) onRepeat?.(next);
+  return first ?? next;
 }

@@ -1,7 +1,7 @@
 /** Safety claims that check each event and report the first violation. */
 import { assert } from '../../base/assert.ts';
 import { count } from '../../base/text/format.ts';
-import { holds, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
+import { holds, keepFirst, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
 import { startObserver, getObserverMemory, type ObserverFactory } from './observer.ts';
 
 /** The result of checking one event. Null if the claim does not apply to the event. */
@@ -20,7 +20,7 @@ export function firstBreach(
   return {
     ...info,
     ...getObserverMemory(createObserver),
-    monitor() {
+    monitor(onRepeat) {
       let premises = 0;
       let violation: Judgement | null = null;
       const observer = startObserver(createObserver, () => violation);
@@ -36,7 +36,7 @@ export function firstBreach(
             typeof result === 'object',
             `${info.name} should return 'fine', violated(…) or null`,
           );
-          violation ??= result;
+          violation = keepFirst(violation, result, onRepeat);
         },
         verdict() {
           if (violation) return { ...violation, premises };

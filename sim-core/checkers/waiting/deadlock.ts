@@ -3,7 +3,14 @@
  * closes it (Coffman, Elphick and Shoshani, "System Deadlocks", 1971: circular wait, the fourth
  * condition).
  */
-import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claims/claim.ts';
+import {
+  holds,
+  keepFirst,
+  violated,
+  type Claim,
+  type ClaimInfo,
+  type Judgement,
+} from '../claims/claim.ts';
 import { count } from '../../base/text/format.ts';
 import { stateUntilDecided } from '../claims/monitor-state.ts';
 import { toWitness } from '../claims/stated.ts';
@@ -20,7 +27,7 @@ export function deadlockFree(info: ClaimInfo, options: WaitForOptions = {}): Cla
   return {
     ...info,
     memory: { eventKinds: [...RESOURCE_EVENTS, ...CALL_EVENTS] },
-    monitor() {
+    monitor(onRepeat) {
       const graph = new WaitForGraph(options);
       let waits = 0;
       let violation: Judgement | null = null;
@@ -29,8 +36,9 @@ export function deadlockFree(info: ClaimInfo, options: WaitForOptions = {}): Cla
           const change = graph.see(event);
           if (!change || change.type === 'gave back') return;
           if (change.type === 'waits') waits++;
-          const cycle = violation ? null : graph.cycleThrough(change.by);
-          if (cycle) violation = violated(describeCycle(cycle), buildWitness(cycle));
+          const cycle = violation && !onRepeat ? null : graph.cycleThrough(change.by);
+          const found = cycle && violated(describeCycle(cycle), buildWitness(cycle));
+          violation = keepFirst(violation, found, onRepeat);
         },
         state: () => stateUntilDecided(violation, graph),
         verdict() {

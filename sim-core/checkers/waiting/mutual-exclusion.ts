@@ -10,7 +10,14 @@
  */
 import { formatRoundedTime } from '../../base/time.ts';
 import { formatTimes } from '../../base/text/format.ts';
-import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claims/claim.ts';
+import {
+  holds,
+  keepFirst,
+  violated,
+  type Claim,
+  type ClaimInfo,
+  type Judgement,
+} from '../claims/claim.ts';
 import { stateUntilDecided } from '../claims/monitor-state.ts';
 import { isConflicting, RESOURCE_EVENTS, WaitForGraph } from './wait-for.ts';
 
@@ -22,7 +29,7 @@ export function mutualExclusion(info: ClaimInfo, action = 'A resource was acquir
   return {
     ...info,
     memory: { eventKinds: RESOURCE_EVENTS },
-    monitor() {
+    monitor(onRepeat) {
       const graph = new WaitForGraph({ onCrash: 'freed' });
       let acquisitions = 0;
       let violation: Judgement | null = null;
@@ -34,11 +41,15 @@ export function mutualExclusion(info: ClaimInfo, action = 'A resource was acquir
           const { by, hold } = change;
           const others = graph.holdersOf(hold.resource);
           const other = others.find((one) => one.by !== by && isConflicting(one, hold));
-          if (!other || violation) return;
+          if (!other) return;
           const time = formatRoundedTime(other.at);
           const since = `${other.by} has held ${hold.resource} since ${time}`;
           const sentence = `${since}, and now ${by} holds it too.`;
-          violation = violated(sentence, [other.event, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [other.event, event.index]),
+            onRepeat,
+          );
         },
         state: () => stateUntilDecided(violation, graph),
         verdict() {

@@ -12,7 +12,10 @@ import { addIntervention } from '../../kernel/world/fault-schedule.ts';
 import { listInFlight, listLinks } from '../../kernel/world/links.ts';
 import type { Recorder } from '../../kernel/events/recorder.ts';
 import { isBound, loop, newWorld } from '../../kernel/run-world.ts';
+import type { QueueEntry } from '../../kernel/schedule/event-queue.ts';
+import type { PendingAction } from '../../kernel/world/perform.ts';
 import type { World } from '../../kernel/world/world.ts';
+import { isLiveId } from '../../lesson/live.ts';
 import type { Intervention, TimedAction } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import { recordFingerprint } from '../../trace/recorder/fingerprint.ts';
@@ -21,7 +24,7 @@ import { recordRun } from '../../trace/recorder/record-run.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { createWorldSpec } from '../run.ts';
 import { Captioner } from './captions/captioner.ts';
-import type { NarrateScript } from './captions/telling.ts';
+import type { Instant, NarrateScript } from './captions/telling.ts';
 import { pollClaim, type PolledClaim } from './poll-claim.ts';
 import { GrowingTables } from './growing-tables.ts';
 
@@ -67,12 +70,14 @@ export class LiveRun {
       narrateScript,
     );
     this.tracer = recordRun(cluster.nodes.map(nodeInfo));
-    this.claims = cluster.claims.map(pollClaim);
+    this.claims = cluster.claims.map((claim) =>
+      pollClaim(claim, narrateScript !== undefined && !isLiveId(spec.scenario)),
+    );
     const monitors = this.claims.map(({ recorder }) => recorder);
     const { hash, tracer, commands, captions } = this;
     const recorders = [hash, ...monitors, tracer, commands.recorder, captions.recorder];
     const afterStep = (): boolean => {
-      if (this.findNextTime() !== this.world.now) this.endInstant();
+      if (this.world.queue.earliest() !== this.world.now) this.endInstant();
       return !this.stopsAtLimit || this.findFullBound() === null;
     };
     // Any planned end turns off the detection of repeats.
@@ -91,6 +96,7 @@ export class LiveRun {
     this.stopsAtLimit = false;
     this.isCutOff = isBound(ended === 'order' ? loop(world, world.now) : ended);
     this.now = ended === 'order' || this.isCutOff ? world.now : target;
+    this.captions.passTime(this.now);
   }
 
   /** Advances to the next caption, but no further than a time or the last event. */
@@ -144,8 +150,21 @@ export class LiveRun {
     return `This run has reached its limit of ${limit ?? 'open instances'}.`;
   }
 
+  /** Returns the time of the next event or outcome. */
   findNextTime(): Micros | null {
-    return this.world.queue.earliest();
+    return this.captions.outcomeAt ?? this.world.queue.earliest();
+  }
+
+  describeInstant(now: Micros): Instant {
+    const { queue } = this.world;
+    const first = queue.peek();
+    // A link has the user's later actions in the queue already, and must give the same captions.
+    const isAtRest = !first || (isAction(first) && !queue.first((one) => !isAction(one)));
+    const judge = () => {
+      const end = { ...this.describeEnd(), cut: false, isOpen: false, isBusy: false, isAtRest };
+      return this.claims.flatMap(({ judgeEnd }) => judgeEnd(end));
+    };
+    return { now, next: first?.at ?? Infinity, isAtRest, judge };
   }
 
   /** Returns the arrival time of a message in flight, or null if it is held. */
@@ -186,12 +205,13 @@ export class LiveRun {
 
   private endInstant(): void {
     const { known, world, captions } = this;
+    const instant = this.describeInstant(world.now);
     if (known && world.now <= known.until && !known.times.includes(world.now))
-      return captions.endInstant([]);
+      return captions.endInstant(instant, []);
     const end = this.describeEnd();
     const breaches = flatMap(this.claims, ({ listBreaches }) => listBreaches(end));
     if (breaches.length > 0) this.breachTimes.push(world.now);
-    captions.endInstant(breaches);
+    captions.endInstant(instant, breaches);
   }
 
   private getTimeLimit(): Micros {
@@ -206,6 +226,11 @@ export class LiveRun {
     const maxBytes = Math.floor(spec.bounds.bytes * share);
     return bytes >= maxBytes ? `${formatNumber(maxBytes)} bytes of messages` : null;
   }
+}
+
+function isAction({ action }: QueueEntry<PendingAction>): boolean {
+  if (action.happens === 'fault') return action.by !== null && 'at' in action.by;
+  return action.happens === 'intervention';
 }
 
 /** Counts the commands, and the operations that have ended at the nodes that got them. */

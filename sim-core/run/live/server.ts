@@ -106,7 +106,7 @@ class Session {
   ) {
     this.laneOrder = findLaneOrder(prepared);
     this.settings = findLiveSettings(prepared);
-    this.run = new LiveRun(prepared, known, narrateScript?.(prepared, this.settings.pace));
+    this.run = new LiveRun(prepared, known, narrateScript?.(prepared, this.settings));
     this.windows = new Windows(!isLiveId(requested.scenario));
     this.episodes = new Episodes(this.windows, this.settings.pace, this.settings.scriptEnds);
     this.spec = requested;
@@ -160,7 +160,7 @@ class Session {
       ends: run.now,
       added: added.value,
       at: now,
-      nextAt: whole.at[next] ?? run.findNextTime(),
+      nextAt: this.findNextTime(now, whole.at[next]),
       ...window,
       episode,
       status,
@@ -175,6 +175,13 @@ class Session {
         notApplied: run.listNotApplied().map(toNotApplied),
       }),
     });
+  }
+
+  /** @param event the time of the next event, if the run has reached it */
+  private findNextTime(now: Micros, event: Micros | undefined): Micros | null {
+    const outcome = this.run.captions.log.findNextOutcome(now) ?? Infinity;
+    const next = Math.min(outcome, event ?? this.run.findNextTime() ?? Infinity);
+    return next === Infinity ? null : next;
   }
 
   private findEnd({ ends, interventions }: RunSpec): Micros {
@@ -201,7 +208,9 @@ class Session {
   }
 
   private tellEnd(result: RunResult): Narration {
-    const narration = this.endings.get(result) ?? this.run.captions.finish(result, this.run.now);
+    const { run } = this;
+    const narration =
+      this.endings.get(result) ?? run.captions.finish(result, run.describeInstant(run.now));
     this.endings.set(result, narration);
     return narration;
   }

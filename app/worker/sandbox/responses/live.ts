@@ -52,15 +52,18 @@ const caption = objectOf<Caption>({
   tone: z.optional(z.enum(['violated', 'observed', 'refused'])),
   claim: z.optional(text),
   mark: z.optional(z.object({ event: whole, label: text })),
+  events: z.optional(listOf(whole, MAX_ITEMS)),
   race: z.optional(z.object({ first: text, second: text })),
   isWait: mark,
   isBeat: mark,
+  isOutcome: mark,
 });
 
 const narration = objectOf<Narration>({
   intro: z.object({ text, reason: text }),
   history: listOf(caption, MAX_ITEMS),
   current: z.nullable(caption),
+  stall: z.optional(text),
 });
 
 /** The page puts these into its link, so they have a link's rules. */

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -47,7 +48,7 @@ export function notifiedWithoutValue(): Claim {
   return {
     ...NOTIFIED_WITHOUT_VALUE,
     memory: NEEDS_TIME,
-    monitor() {
+    monitor(onRepeat) {
       const notified = new Map<NodeId, { readonly at: number; readonly event: number }>();
       let beliefCount = 0;
       let violation: Judgement | null = null;
@@ -60,7 +61,7 @@ export function notifiedWithoutValue(): Claim {
           const before = notified.get(node);
           if (!before || before.at === at) return;
           const sentence = `${node} was notified of a change, but had to fetch the new value.`;
-          violation ??= violated(sentence, [before.event, index]);
+          violation = keepFirst(violation, violated(sentence, [before.event, index]), onRepeat);
         },
         verdict: () =>
           violation ??

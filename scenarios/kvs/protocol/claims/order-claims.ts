@@ -5,6 +5,7 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -45,7 +46,7 @@ export function olderAfterNewer({ key, looker, values }: PolledKey): Claim {
   return {
     ...OLDER_AFTER_NEWER,
     memory: { eventKinds: ['read', 'end', 'believes', 'crash'] },
-    monitor() {
+    monitor(onRepeat) {
       const versions = new Map<string, number>();
       let last: VersionedObservation | null = null;
       /** The request of the last blocking call. An asynchronous lookup's belief names its own. */
@@ -71,7 +72,11 @@ export function olderAfterNewer({ key, looker, values }: PolledKey): Claim {
           if (last && isOlder(next, last)) {
             const believed = `${looker} believes that ${key} is ${String(next.value)}`;
             const sentence = `${believed} after seeing the newer ${String(last.value)}.`;
-            violation ??= violated(sentence, [last.event, next.event], beliefs);
+            violation = keepFirst(
+              violation,
+              violated(sentence, [last.event, next.event], beliefs),
+              onRepeat,
+            );
           }
           last = next;
         },

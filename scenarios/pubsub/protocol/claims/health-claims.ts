@@ -4,6 +4,7 @@ import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -22,7 +23,7 @@ export function heartbeatNotSent(node: NodeId): Claim {
   return {
     ...HEARTBEAT_NOT_SENT,
     memory: NEEDS_TIME,
-    monitor() {
+    monitor(onRepeat) {
       /** The node's pending call. */
       let call: TraceEvent | null = null;
       let isDown = false;
@@ -50,10 +51,14 @@ export function heartbeatNotSent(node: NodeId): Claim {
           const believed = readFact(event, 'believes');
           if (believed?.about !== node || believed.value !== 'dead') return;
           if (isDown || inFlight !== null) return;
-          violation ??= violated(describeFalseAlarm(event, node, call, isPaused), [
-            ...(call ? [call.index] : []),
-            event.index,
-          ]);
+          violation = keepFirst(
+            violation,
+            violated(describeFalseAlarm(event, node, call, isPaused), [
+              ...(call ? [call.index] : []),
+              event.index,
+            ]),
+            onRepeat,
+          );
         },
         verdict() {
           if (violation) return { ...violation, premises: Math.max(1, heartbeats) };

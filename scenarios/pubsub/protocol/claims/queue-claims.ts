@@ -5,6 +5,7 @@ import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -89,7 +90,7 @@ export function allWaitForTheSlowest(): Claim {
   return {
     ...ALL_WAIT_FOR_THE_SLOWEST,
     memory: { eventKinds: ['begin', 'end', 'deliver'] },
-    monitor() {
+    monitor(onRepeat) {
       let begun: TraceEvent | null = null;
       let isBlocked = false;
       let calls = 0;
@@ -105,7 +106,8 @@ export function allWaitForTheSlowest(): Claim {
           if (event.kind !== 'end' || !begun) return;
           calls++;
           const words = describeWait(event, event.at - begun.at);
-          if (isBlocked) violation ??= violated(words, [begun.index, event.index]);
+          if (isBlocked)
+            violation = keepFirst(violation, violated(words, [begun.index, event.index]), onRepeat);
           begun = null;
         },
         state: () => stateUntilDecided(violation, begun && [begun.node, isBlocked]),

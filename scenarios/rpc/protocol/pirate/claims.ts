@@ -8,6 +8,7 @@ import { count, formatEach } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -135,7 +136,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
   return {
     ...JOB_GIVEN_TO_A_BUSY_WORKER,
     memory: { eventKinds: JOB_EVENTS },
-    monitor() {
+    monitor(onRepeat) {
       const jobs = new Jobs(pool);
       let violation: Judgement | null = null;
       return {
@@ -144,7 +145,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
           if (earlier) {
             const { peer, request, index } = event;
             const sentence = `${peer} was given ${request} while it still had ${earlier.request}.`;
-            violation ??= violated(sentence, [earlier.index, index]);
+            violation = keepFirst(violation, violated(sentence, [earlier.index, index]), onRepeat);
           }
           jobs.see(event);
         },

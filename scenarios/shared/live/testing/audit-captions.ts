@@ -2,6 +2,7 @@
 import type { Scenario } from '../../../../sim-core/lesson/scenario.ts';
 import { runForDisplay, type RunPayload } from '../../../../sim-core/run/display/display-run.ts';
 import {
+  MAX_OUTCOME_LENGTH,
   MAX_REASON_LENGTH,
   MAX_TEXT_LENGTH,
 } from '../../../../sim-core/run/live/captions/caption.ts';
@@ -46,7 +47,7 @@ export function auditCaptions(scenario: Scenario, player: LivePlayer): Audit {
   let checked = 0;
   const check = (caption: Caption, at: number, statements: readonly Statement[]): void => {
     // The stories' own tests check the author's sentences.
-    if (caption.isBeat || caption.kind === 'finding') return;
+    if (caption.isBeat || caption.isOutcome || caption.kind === 'finding') return;
     for (const [pattern, isTrue] of statements) {
       const words = pattern.exec(join(caption))?.slice(1);
       if (words) checked++;
@@ -71,7 +72,7 @@ export function auditCaptions(scenario: Scenario, player: LivePlayer): Audit {
   );
   report(
     'tells the future',
-    told.filter((one) => FUTURE.test(join(one))),
+    told.filter((one) => FUTURE.test(join(one)) && !isLastWord(one, player)),
   );
   report(
     'disagrees with the verdicts',
@@ -91,6 +92,11 @@ export function auditCaptions(scenario: Scenario, player: LivePlayer): Audit {
   return { history, checked, problems };
 }
 
+/** True for the outcome of a run at rest, which knows what the run will not do. */
+function isLastWord({ isOutcome, at }: Caption, player: LivePlayer): boolean {
+  return isOutcome === true && unwrap(player.look(at)).nextAt === null;
+}
+
 function display(scenario: Scenario, spec: RunSpec): RunPayload {
   return unwrap(runForDisplay([scenario], spec, { asks: false, isFrozen: false }));
 }
@@ -99,10 +105,13 @@ function join({ text, reason }: CaptionText): string {
   return `${text} ${reason}`;
 }
 
-function isTooLong({ text, reason }: CaptionText): boolean {
+function isTooLong({ text, reason, isOutcome }: CaptionText & Partial<Caption>): boolean {
   // An assumption is never cut.
   if (reason.startsWith(OUTSIDE)) return false;
-  return text.length > MAX_TEXT_LENGTH || reason.length > MAX_REASON_LENGTH;
+  return (
+    text.length > MAX_TEXT_LENGTH ||
+    reason.length > (isOutcome ? MAX_OUTCOME_LENGTH : MAX_REASON_LENGTH)
+  );
 }
 
 /** A view has only the latest captions, so this rewinds for the others. */

@@ -5,6 +5,7 @@
 import { exactlyOnce } from '../../../../sim-core/checkers/exactly-once.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -71,7 +72,7 @@ export function oneSuccessfulPutPerAlias(): Claim {
   return {
     ...ONE_SUCCESSFUL_PUT,
     memory: { eventKinds: ['begin', 'end', 'committed'] },
-    monitor() {
+    monitor(onRepeat) {
       const history = createHistoryRecorder();
       const removals = new Map<string, number>();
       const lives = new Map<string, number>();
@@ -89,7 +90,7 @@ export function oneSuccessfulPutPerAlias(): Claim {
           if (put.outcome !== 'ok') return;
           const life = `${put.key} ${lives.get(put.request) ?? 0}`;
           const first = holder.get(life);
-          if (first) violation ??= twoPuts(first, put, puts);
+          if (first) violation = keepFirst(violation, twoPuts(first, put, puts), onRepeat);
           holder.set(life, put);
         },
         state: () =>
@@ -128,7 +129,7 @@ export function silentConflict(): Claim {
   return {
     ...SILENT_CONFLICT,
     memory: { eventKinds: ['begin', 'end', 'believes', 'noticed', 'crash'] },
-    monitor() {
+    monitor(onRepeat) {
       const beliefs = gatherBeliefs();
       const history = createHistoryRecorder();
       const commits = new Map<string, number>();
@@ -147,7 +148,7 @@ export function silentConflict(): Claim {
           reads++;
           if (belief.value === read.value) return;
           const overwritten = commits.get(`${read.key}=${String(read.value)}`);
-          violation ??= contradicted(read, belief, overwritten);
+          violation = keepFirst(violation, contradicted(read, belief, overwritten), onRepeat);
         },
         state: () => stateUntilDecided(violation, [history, beliefs]),
         verdict: () => violation ?? holds(describeReads(reads), reads),
@@ -213,7 +214,7 @@ export function overwritesOnlyWhatItSaw(): Claim {
   return {
     ...OVERWRITES_ONLY_WHAT_IT_SAW,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onRepeat) {
       const history = createHistoryRecorder();
       let swaps = 0;
       let violation: Judgement | null = null;
@@ -227,7 +228,7 @@ export function overwritesOnlyWhatItSaw(): Claim {
           const replaced = String(value);
           const compared = String(args['comparand']);
           const sentence = `${node} overwrote ${replaced} but had compared with ${compared}.`;
-          violation ??= violated(sentence, [swap.ended]);
+          violation = keepFirst(violation, violated(sentence, [swap.ended]), onRepeat);
         },
         state: () => stateUntilDecided(violation, history),
         verdict: () =>

@@ -9,6 +9,7 @@ import { ms, formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
+  keepFirst,
   unknown,
   violated,
   type Claim,
@@ -235,7 +236,7 @@ export function writesDoNotWait(): Claim {
   return {
     ...WRITES_DO_NOT_WAIT,
     memory: NEEDS_TIME,
-    monitor() {
+    monitor(onRepeat) {
       const begun = new Map<string, TraceEvent>();
       let writes = 0;
       let violation: Judgement | null = null;
@@ -253,7 +254,11 @@ export function writesDoNotWait(): Claim {
           const replyText = isUnanswered ? 'had no reply' : 'got its reply';
           const time = formatRoundedTime(took);
           const sentence = `${event.node}'s ${event.type} ${replyText} after ${time}.`;
-          violation ??= violated(sentence, [start.index, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [start.index, event.index]),
+            onRepeat,
+          );
         },
         verdict: () =>
           violation ?? holds(`${count(writes, 'write')} completed, and none waited long.`, writes),
@@ -327,7 +332,7 @@ function checkEachCall(words: ClaimInfo, { fine, none }: VerdictTexts, check: Ca
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onRepeat) {
       const history = createHistoryRecorder();
       let calls = 0;
       let violation: Judgement | null = null;
@@ -338,7 +343,11 @@ function checkEachCall(words: ClaimInfo, { fine, none }: VerdictTexts, check: Ca
           if (!found) return;
           calls++;
           if (found === 'fine') return;
-          violation ??= violated(found.sentence, [...found.witness, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(found.sentence, [...found.witness, event.index]),
+            onRepeat,
+          );
         },
         state: () => stateUntilDecided(violation, history.fullState()),
         verdict() {

@@ -3,6 +3,7 @@ import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
   unknown,
   violated,
   type Claim,
@@ -36,7 +37,7 @@ export function removedAnothersLock(): Claim {
   return {
     ...REMOVED_ANOTHERS_LOCK,
     memory: { eventKinds: ['committed'] },
-    monitor() {
+    monitor(onRepeat) {
       const authors = new Authors();
       let removals = 0;
       let violation: Judgement | null = null;
@@ -49,7 +50,11 @@ export function removedAnothersLock(): Claim {
           removals++;
           if (removed.by === by) return;
           const sentence = `${by} removed the lock that ${removed.by} had taken.`;
-          violation ??= violated(sentence, [removed.event, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [removed.event, event.index]),
+            onRepeat,
+          );
         },
         state: () => stateUntilDecided(violation, authors),
         verdict() {

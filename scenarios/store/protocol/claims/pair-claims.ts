@@ -4,6 +4,7 @@
  */
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -36,7 +37,7 @@ export function tornPairAccepted(): Claim {
   return {
     ...TORN_PAIR_ACCEPTED,
     memory: { eventKinds: ['believes'] },
-    monitor() {
+    monitor(onRepeat) {
       const history = createHistoryRecorder();
       /** The event at which each client last read each value. */
       const read = new Map<string, number>();
@@ -53,7 +54,11 @@ export function tornPairAccepted(): Claim {
           if (car === motorbike) return;
           const halves = pair.flatMap((half) => read.get(`${event.node} ${half}`) ?? []);
           const sentence = `${event.node} accepted a ${car} and a ${motorbike} as a pair.`;
-          violation ??= violated(sentence, toWitness([...halves, event.index]));
+          violation = keepFirst(
+            violation,
+            violated(sentence, toWitness([...halves, event.index])),
+            onRepeat,
+          );
         },
         state: () => stateUntilDecided(violation, null),
         verdict() {

@@ -1,6 +1,7 @@
 /** Claims about calls that got no reply: their effects, and their clients' conclusions. */
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -37,7 +38,7 @@ export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', 'committed', 'executed'] },
-    monitor() {
+    monitor(onRepeat) {
       const authors = new Authors();
       const history = createHistoryRecorder();
       /** The entry's last write at the time each request was executed. */
@@ -59,7 +60,11 @@ export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
           const lastWrite = found.get(request);
           if (lastWrite?.by !== node) return;
           const sentence = `${node}'s put of ${key} was rejected because of its own earlier put.`;
-          violation ??= violated(sentence, [lastWrite.event, event.index]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [lastWrite.event, event.index]),
+            onRepeat,
+          );
         },
         state: () => {
           const keys = new Map(history.operations.map(({ request, key }) => [request, key]));
@@ -88,7 +93,7 @@ export function clientKnowsInTheEnd(): Claim {
   return {
     ...CLIENT_KNOWS_IN_THE_END,
     memory: { eventKinds: ['committed', 'believes', 'noticed'] },
-    monitor() {
+    monitor(onRepeat) {
       const authors = new Authors();
       let conclusions = 0;
       let violation: Judgement | null = null;
@@ -105,9 +110,10 @@ export function clientKnowsInTheEnd(): Claim {
           const actual = author ? 'another’s' : 'not';
           const [thinks, is] = believes ? ['its own', actual] : ['another’s', 'its own'];
           const sentence = `${event.node} thinks that ${about} is ${thinks}, but it is ${is}.`;
-          violation ??= violated(
-            sentence,
-            toWitness([...(author ? [author.event] : []), event.index]),
+          violation = keepFirst(
+            violation,
+            violated(sentence, toWitness([...(author ? [author.event] : []), event.index])),
+            onRepeat,
           );
         },
         state: () => stateUntilDecided(violation, authors),
@@ -129,7 +135,7 @@ export function retryUndoesAnother(): Claim {
   return {
     ...RETRY_UNDOES_ANOTHER,
     memory: { eventKinds: ['begin', 'end', 'committed'] },
-    monitor() {
+    monitor(onRepeat) {
       const authors = new Authors();
       const history = createHistoryRecorder();
       const writes = new Map<string, LastWrite>();
@@ -150,7 +156,11 @@ export function retryUndoesAnother(): Claim {
           if (!before || !replaced || replaced.by === by) return;
           const twice = `${by}'s ${first.name} of ${first.key} was executed twice`;
           const sentence = `${twice}. The second time it undid ${replaced.by}'s write.`;
-          violation ??= violated(sentence, [before.event, replaced.event, index]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [before.event, replaced.event, index]),
+            onRepeat,
+          );
         },
         state: () =>
           stateUntilDecided(violation, [
@@ -188,7 +198,7 @@ export function noReplyIsNoFailure(): Claim {
   return {
     ...NO_REPLY_IS_NO_FAILURE,
     memory: { eventKinds: ['begin', 'end', 'deliver'], monitor: monitorByRequest },
-    monitor() {
+    monitor(onRepeat) {
       const requests = new RequestLedger();
       let timeouts = 0;
       let violation: Judgement | null = null;
@@ -205,7 +215,7 @@ export function noReplyIsNoFailure(): Claim {
           if (outcome === 'info') return;
           const call = `${node}'s ${name} of ${key}`;
           const sentence = `${call} counts as ${outcome} but never got a reply.`;
-          violation ??= violated(sentence, [event.index]);
+          violation = keepFirst(violation, violated(sentence, [event.index]), onRepeat);
         },
         verdict() {
           if (violation) return { ...violation, premises: timeouts };

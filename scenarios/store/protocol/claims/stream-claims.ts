@@ -6,6 +6,7 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -41,7 +42,7 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
   return {
     ...MIXED_CONTENT_ACCEPTED,
     memory: { eventKinds: ['committed', 'believes'] },
-    monitor() {
+    monitor(onRepeat) {
       const held = new Map(
         Object.entries(contents).map(([key, one]) => [key, new Set<Json>([one])]),
       );
@@ -56,7 +57,7 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
           if (!isFact(event, 'believes')) return;
           taken++;
           const isWhole = held.get(getField(event, 'about'))?.has(getValue(event));
-          if (!isWhole) violation ??= neverHeld(event);
+          if (!isWhole) violation = keepFirst(violation, neverHeld(event), onRepeat);
         },
         state: () => stateUntilDecided(violation, projectMap(held, countValues)),
         verdict() {
@@ -136,7 +137,7 @@ function aboutStreams(words: ClaimInfo, { check, fine }: StreamRules): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', 'read'] },
-    monitor() {
+    monitor(onRepeat) {
       const history = createHistoryRecorder();
       const versions = new Map<string, number>();
       const changes = new Map<string, number>();
@@ -151,7 +152,11 @@ function aboutStreams(words: ClaimInfo, { check, fine }: StreamRules): Claim {
           if (call.outcome === 'ok') tally.pieces++;
           if (call.error === 'conflict') tally.conflicts++;
           const version = versions.get(call.request) ?? 0;
-          violation ??= check({ call, version, changed: changes.get(call.key) ?? -1 });
+          violation = keepFirst(
+            violation,
+            check({ call, version, changed: changes.get(call.key) ?? -1 }),
+            onRepeat,
+          );
         },
         state: () => stateUntilDecided(violation, [history, versions]),
         verdict: () => violation ?? fine(tally),

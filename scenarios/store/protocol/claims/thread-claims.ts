@@ -3,6 +3,7 @@ import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import { sum } from '../../../../sim-core/base/lists.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -27,7 +28,7 @@ export function incrementLost(first: number): Claim {
   return {
     ...INCREMENT_LOST,
     memory: { eventKinds: ['committed'] },
-    monitor() {
+    monitor(onRepeat) {
       /** By version. */
       const written = new Map<number, CounterWrite>();
       let writes = 0;
@@ -46,7 +47,8 @@ export function incrementLost(first: number): Claim {
           const sentence = `${value} was written when the counter held ${last.value}.`;
           const witness = [last.event, event.index].filter((index) => index >= 0);
           const isNext = value === last.value + 1 || value === torn.value + 1;
-          if (!isNext && !isDuplicate) violation ??= violated(sentence, witness);
+          if (!isNext && !isDuplicate)
+            violation = keepFirst(violation, violated(sentence, witness), onRepeat);
           written.set(version, { value, event: event.index, request });
         },
         state: () =>

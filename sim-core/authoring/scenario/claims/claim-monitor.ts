@@ -10,6 +10,7 @@ import type {
   HistoryChange,
   Judgement,
   Monitor,
+  RepeatListener,
   RunEnd,
   Subjects,
 } from '../../../checkers/claims/claim.ts';
@@ -41,7 +42,10 @@ export class ClaimMonitor implements Monitor {
   private explained: Answer | null = null;
   private evaluations = 0;
 
-  constructor(claim: UserClaim) {
+  constructor(
+    claim: UserClaim,
+    private readonly onRepeat?: RepeatListener,
+  ) {
     this.claim = claim;
     this.history = claim.usesHistory ? new HistoryRecorder('times') : null;
     this.changes = claim.allNodes.map(() => []);
@@ -167,14 +171,21 @@ export class ClaimMonitor implements Monitor {
   }
 
   private evaluate(event: number, subject: Subject, changes = this.changes): void {
-    const { claim, history } = this;
+    const { claim, history, last } = this;
     const answer = askClaim(claim, subject);
     this.last = { answer, history: subject.history };
     this.evaluations++;
     if (!isReported(claim, answer.evaluation)) return;
     const { judgement: first } = this;
     if (first) {
-      if (answer.evaluation.type !== 'error') return;
+      if (answer.evaluation.type !== 'error') {
+        // A condition that stays false is still the same violation.
+        const lasts =
+          claim.kind !== 'everyStep' && last && isReported(claim, last.answer.evaluation);
+        if (!this.onRepeat || lasts || claim.kind === 'possible') return;
+        const run = { event, subject, changes, history };
+        return this.onRepeat(explainResult(claim, askClaim(claim, subject, true), run));
+      }
       const { error } = answer.evaluation;
       const sentence = `${first.sentence} Later, the claim has an error. ${error}`;
       this.judgement = {

@@ -68,7 +68,7 @@ function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
     sentence: title.replace(/[.?!]?$/, (end) => end || '.'),
     source: line === 0 ? OWN_CLAIM_SOURCE : `${OWN_CLAIM_SOURCE}, ${describeLine(line)}`,
     readsHistory: usesHistory,
-    monitor: () => new ClaimMonitor(claim),
+    monitor: (onRepeat) => new ClaimMonitor(claim, onRepeat),
     isFinal: kind !== 'atEnd',
     ...(isTimed
       ? { memory: NEEDS_TIME }

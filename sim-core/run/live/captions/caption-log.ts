@@ -113,19 +113,33 @@ export class CaptionLog {
     return entry ? { draft: { kind: entry.kind, text: entry.text, reason: '' }, entry } : null;
   }
 
-  show(at: Micros, intro: CaptionText, current: Caption | null, isAhead = false): void {
+  /** Enters an outcome in the history. No earlier caption becomes current again. */
+  addOutcome(draft: Draft, at: Micros): Caption {
+    const entry = toCaption(draft, this.nextId, at);
+    this.history.push(entry);
+    this.candidates = [];
+    return entry;
+  }
+
+  show(change: Change): void {
+    const { intro, current, stall } = change;
     const last = getItem(this.changes, this.changes.length - 1);
     const isSame =
+      last.stall === stall &&
+      last.current?.tone === current?.tone &&
       last.current?.id === current?.id &&
       last.current?.at === current?.at &&
       isWordedAlike(last.current, current);
-    if (!isSame || !isWordedAlike(last.intro, intro))
-      this.changes.push({ at, intro, current, isAhead });
+    if (!isSame || !isWordedAlike(last.intro, intro)) this.changes.push(change);
   }
 
   /** @param from the start of the timeline's episode */
   read(at: Micros, from: Micros = Infinity): Narration {
-    const { intro, current: chosen } = getItem(this.changes, countUntil(this.changes, at) - 1);
+    const {
+      intro,
+      current: chosen,
+      stall,
+    } = getItem(this.changes, countUntil(this.changes, at) - 1);
     // Even an outranked entry is current at its own instant, so that a rewind to it shows it.
     const current = chosen?.at === at ? chosen : (this.findEntry(at) ?? chosen);
     const recent = new Map<number, Caption>();
@@ -137,7 +151,7 @@ export class CaptionLog {
     }
     if (current && !recent.has(current.id))
       recent.set(current.id, getItem(this.history, current.id));
-    return { intro, current, history: [...recent.values()].toReversed() };
+    return { intro, current, history: [...recent.values()].toReversed(), ...(stall && { stall }) };
   }
 
   /** Returns the time of the next result, finding or change of the current caption, or null. */
@@ -146,6 +160,12 @@ export class CaptionLog {
     const end = countUntil(this.history, change ?? Infinity);
     const skipped = this.history.slice(countUntil(this.history, after), end);
     return skipped.find((entry) => getRank(entry) > 0)?.at ?? change;
+  }
+
+  /** Returns the time of the next outcome, which need not be the time of an event. */
+  findNextOutcome(after: Micros): Micros | null {
+    const entry = this.history[countUntil(this.history, after)];
+    return entry?.isOutcome ? entry.at : null;
   }
 
   /** Returns the most important entry of an instant. */
@@ -170,13 +190,23 @@ export class CaptionLog {
 }
 
 export function toCaption(draft: Draft, id: number, at: Micros): Caption {
-  const { kind, tone, claim, mark, events, race, isWait, isBeat } = draft;
+  const { kind, tone, claim, mark, events, race, isWait, isBeat, isOutcome } = draft;
   const text = startSentence(draft.text);
   const reason = startSentence(draft.reason);
   const finding = { ...(tone && { tone }), ...(claim !== undefined && { claim }) };
   const evidence = { ...(mark && { mark }), ...(events && { events }), ...(race && { race }) };
   const pacing = { ...(isWait && { isWait }), ...(isBeat && { isBeat }) };
-  return { id, at, kind, text, reason, ...finding, ...evidence, ...pacing };
+  return {
+    id,
+    at,
+    kind,
+    text,
+    reason,
+    ...finding,
+    ...evidence,
+    ...pacing,
+    ...(isOutcome && { isOutcome }),
+  };
 }
 
 function getRank({ kind, tone }: Draft): number {

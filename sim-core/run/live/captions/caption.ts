@@ -27,6 +27,8 @@ export interface Caption extends CaptionText {
   readonly isWait?: true;
   /** True for a sentence of a lesson's story. Playback waits until it can be read. */
   readonly isBeat?: true;
+  /** True if the caption says where the run stands, instead of telling an event. */
+  readonly isOutcome?: true;
 }
 
 /** Two overlapping calls on one key: their request ids, in the order of their execution. */
@@ -38,6 +40,8 @@ export interface Race {
 /** The characters that fit the two lines. */
 export const MAX_TEXT_LENGTH = 76;
 export const MAX_REASON_LENGTH = 110;
+/** An outcome stays on the screen, so its reason may be longer, in a smaller font. */
+export const MAX_OUTCOME_LENGTH = 150;
 
 export const MAX_HISTORY = 60;
 /** A busy episode keeps more, because its discs are numbered from its first caption. */

@@ -28,7 +28,7 @@ import { RunScene } from './scene.ts';
 import { nameCall, tellBegin, tellCommand, tellResult, tellRetry } from './tell-calls.ts';
 import { isEffectOf, tellAction, tellFault } from './tell-faults.ts';
 import { explainEvent, findTrigger, tellFact, tellNote } from './tell-nodes.ts';
-import type { ScriptNarrator, Telling } from './telling.ts';
+import type { Instant, ScriptNarrator, Telling, TimedOutcome } from './telling.ts';
 import { findWaits, mentionWait, type Waits } from './waits.ts';
 
 const ALWAYS_TOLD: readonly EventKind[] = [
@@ -62,9 +62,15 @@ export class Captioner implements Telling {
   private actedAt: Micros | null = null;
   private waits: Waits = new Map();
   private readonly waited = new WeakSet<Call>();
+  /** The claims whose violations have been told. */
+  private readonly breached = new Set<string>();
   private hasEnteredState = false;
   private violation: Draft | null = null;
   private trace: Trace | null = null;
+  /** The outcome that is told at its time, unless something happens before. */
+  private planned: TimedOutcome | null = null;
+  /** The entry of the outcome that stands. */
+  private outcome: Caption | null = null;
 
   constructor(
     private readonly prepared: PreparedRun,
@@ -100,14 +106,49 @@ export class Captioner implements Telling {
   }
 
   /** @param breaches the verdicts that have become violated in this instant */
-  endInstant(breaches: readonly Verdict[]): void {
+  endInstant(instant: Instant, breaches: readonly Verdict[]): void {
+    this.passTime(instant.now - 1);
+    if (this.pending.size + breaches.length > 0 || this.hasEnteredState) this.tellInstant(breaches);
+    this.planned = this.script?.planOutcome(instant) ?? null;
+    this.passTime(instant.now);
+  }
+
+  /** Tells the planned outcome if it is due by a time, up to which nothing else has happened. */
+  passTime(until: Micros): void {
+    const { planned, script, log, intro } = this;
+    if (!planned || !script || planned.at > until) return;
+    this.planned = null;
+    const { at, stall } = planned;
+    const draft = script.reword(planned.draft);
+    const isNew = script.beginOutcome();
+    const entry = isNew || !this.outcome ? log.addOutcome(draft, at) : this.outcome;
+    this.outcome = entry;
+    log.show({ at, intro, current: toCaption(draft, entry.id, entry.at), ...(stall && { stall }) });
+  }
+
+  /** The time of the next outcome, if it comes before the next instant. */
+  get outcomeAt(): Micros | null {
+    return this.planned?.at ?? null;
+  }
+
+  /** Returns the narration of the run if it is finished now. It tells every violation. */
+  finish(result: RunResult, instant: Instant): Narration {
+    const { intro, history, current: shown, stall } = this.log.read(instant.now);
+    const last = this.tellEnd(result, shown, instant).map((draft, n) => {
+      return toCaption(this.script?.reword(draft) ?? draft, this.log.nextId + n, instant.now);
+    });
+    const current = last.at(-1) ?? null;
+    return { intro, history: [...history, ...last], current, ...(stall && { stall }) };
+  }
+
+  private tellInstant(breaches: readonly Verdict[]): void {
     const { scene, pending } = this;
-    if (pending.size === 0 && breaches.length === 0 && !this.hasEnteredState) return;
     this.hasEnteredState = false;
     scene.tracker.endInstant(scene.now, (node) => scene.getStatus(node) === 'paused');
     const told: Draft[] = [];
     for (const [event, action] of pending) told.push(...this.tell(event, action));
     for (const verdict of breaches) told.push(...this.tellBreach(verdict, told));
+    for (const { claim } of breaches) this.breached.add(claim);
     const drafts = this.script?.tellInstant(told, breaches) ?? told;
     pending.clear();
     this.waits = findWaits(this);
@@ -116,18 +157,11 @@ export class Captioner implements Telling {
       for (const draft of [...drafts, ...this.tellWaits(drafts)]) this.add(draft);
       this.violation = drafts.findLast(({ tone }) => tone === 'violated') ?? this.violation;
     }
+    if (this.script?.hasOutcome) return;
     this.showCurrent(scene.now);
     // An action keeps its own instant, so that a paused run answers every click.
     if (this.actedAt === scene.now && this.log.weighAction(this.getActionWeight()))
       this.showCurrent(scene.now + 1);
-  }
-
-  /** Returns the narration of the run if it is finished now. */
-  finish(result: RunResult, ends: Micros): Narration {
-    const { intro, history, current: shown } = this.log.read(ends);
-    const last = this.tellEnd(result, shown);
-    const current = toCaption(this.script?.reword(last) ?? last, this.log.nextId, ends);
-    return { intro, history: [...history, current], current };
   }
 
   private add(draft: Draft): void {
@@ -141,6 +175,7 @@ export class Captioner implements Telling {
 
   private see(event: TraceEvent, entered?: readonly string[]): void {
     const { scene } = this;
+    this.passTime(event.at - 1);
     this.trace = null;
     scene.see(event);
     const due = this.actions.get(event.at);
@@ -216,9 +251,9 @@ export class Captioner implements Telling {
   private tellBreach(verdict: Verdict, told: readonly Draft[]): Draft[] {
     const { narrator, scene, prepared } = this;
     const generic = tellVerdict(verdict, prepared, this.guide);
-    if (!generic || told.some(({ claim }) => claim === verdict.claim)) return [];
+    if (!generic || (!this.script && told.some(({ claim }) => claim === verdict.claim))) return [];
     const draft = narrator.tellFinding ? narrator.tellFinding(verdict, scene, generic) : generic;
-    if (draft !== generic) return draft ? [draft] : [];
+    if (draft !== generic || this.breached.has(verdict.claim)) return draft ? [draft] : [];
     const interventions = this.interventions.filter((one) => !('at' in one) || one.at <= scene.now);
     const isGuaranteed = findTolerance(prepared.scenario, prepared.spec.variant) !== null;
     if (draft.tone !== 'violated' || !isGuaranteed || interventions.length === 0) return [draft];
@@ -228,7 +263,7 @@ export class Captioner implements Telling {
 
   /** A wait gets no caption of its own if another caption of its instant will mention it. */
   private tellWaits(told: readonly Draft[]): Draft[] {
-    if (this.script?.isFollowed) return [];
+    if (this.script?.isFollowed || this.script?.hasOutcome) return [];
     return [...this.waits].flatMap(([call, reason]): Draft[] => {
       const isOwn = told.at(-1)?.call === call;
       const start = isOwn && told.at(-1)?.kind === 'action' ? told.at(-1)?.topic : undefined;
@@ -250,29 +285,40 @@ export class Captioner implements Telling {
     const { narrator, scene, log } = this;
     const intro = narrator.introduce?.(scene) ?? this.intro;
     const chosen = log.choose(scene);
-    if (!chosen) return log.show(from, intro, null);
+    const { size } = this.waits;
+    const waiting = size > 0 && `${count(size, 'call')} ${size > 1 ? 'wait' : 'waits'}`;
+    const stall = narrator.findStall?.(scene) ?? waiting;
+    const change = { at: from, intro, isAhead: from > scene.now, ...(stall && { stall }) };
+    if (!chosen) return log.show({ ...change, current: null });
     const { id, at } = chosen.entry;
     const mark = chosen.isRepeat ? undefined : chosen.entry.mark;
     const mentioning = mentionWait(chosen.draft, this.waits, this);
     const { text, reason, isWait } = narrator.reword?.(mentioning, scene) ?? mentioning;
     const { isWait: _, mark: __, ...draft } = mentioning;
     const worded = { ...draft, text, reason, ...(isWait && { isWait }), ...(mark && { mark }) };
-    log.show(from, intro, toCaption(worded, id, at), from > scene.now);
+    log.show({ ...change, current: toCaption(worded, id, at) });
   }
 
-  /** Changes nothing, because the run can be opened again. */
-  private tellEnd(result: RunResult, shown: Caption | null): Draft {
+  /**
+   * Returns the violations that only the end decides, and then the last caption. It changes
+   * nothing, because the run can be opened again.
+   */
+  private tellEnd(result: RunResult, shown: Caption | null, instant: Instant): Draft[] {
     const { prepared, guide, violation } = this;
     const found = result.verdicts
       .flatMap((verdict) => tellVerdict(verdict, prepared, guide) ?? [])
       .filter(({ tone }) => tone === 'violated');
     const [first] = found;
+    const { script } = this;
     if (!first)
-      return this.script?.tellCleanEnd(result.verdicts) ?? tellCleanEnd(result, guide, shown);
+      return [script?.tellCleanEnd(result.verdicts, instant) ?? tellCleanEnd(result, guide, shown)];
     const told = found.find(({ claim }) => claim === violation?.claim);
-    const isKept = violation && told && !this.script;
+    const isKept = violation && told && !script;
     const { mark: _, ...draft } = isKept ? violation : this.explainEnd(told ?? first, result);
-    return { ...draft, text: `Finished. ${draft.text}` };
+    const untold = found
+      .filter((one) => one !== (told ?? first) && !this.breached.has(one.claim ?? ''))
+      .map(({ mark: __, ...one }) => one);
+    return [...untold, { ...draft, text: `Finished. ${draft.text}` }];
   }
 
   /** The narrator may know the bug behind a lack of progress. */

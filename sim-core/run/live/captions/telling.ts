@@ -1,6 +1,7 @@
 /** What the generic captions read, and what a lesson's narrator adds to them. */
 import type { Micros } from '../../../base/time.ts';
 import type { Verdict } from '../../../checkers/claims/claim.ts';
+import type { LiveSettings } from '../../../lesson/live.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import type { Trace } from '../../../trace/trace.ts';
@@ -17,10 +18,26 @@ export interface Telling {
   openTrace(): Trace;
 }
 
-/** @param pace the simulated time per real second */
+/** The end of a simulated instant. */
+export interface Instant {
+  readonly now: Micros;
+  /** The time of the next instant, or `Infinity`. The user may still act before it. */
+  readonly next: Micros;
+  /** True if nothing more happens, except by the user's actions. */
+  readonly isAtRest: boolean;
+  /** Returns the verdicts that the run would get if it ended now, where its end decides them. */
+  readonly judge: () => readonly Verdict[];
+}
+
+export interface TimedOutcome {
+  readonly at: Micros;
+  readonly draft: Draft;
+  readonly stall?: string;
+}
+
 export type NarrateScript = (
   prepared: PreparedRun,
-  pace: Micros,
+  settings: LiveSettings,
 ) => (telling: Telling) => ScriptNarrator;
 
 /** The narrator of a run that has a script, and so goes on without the user. */
@@ -29,14 +46,20 @@ export interface ScriptNarrator extends Narrator {
   readonly readingTime: Micros;
   /** True while the lesson's story tells the run, and says which calls wait. */
   readonly isFollowed: boolean;
+  /** True while the outcome stands. */
+  readonly hasOutcome: boolean;
   /** Returns the opening caption. */
   open(generic: CaptionText): CaptionText;
   /** Sees every event, and returns true if `tell` needs it. */
   see(event: TraceEvent, entered?: readonly string[]): boolean;
   /** Returns all captions of the instant, given its actions and findings. */
   tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[];
+  /** Returns the outcome if it stands now, or becomes due before the next instant. */
+  planOutcome(instant: Instant): TimedOutcome | null;
+  /** Lets the outcome stand until there is news. Returns false if it stood already. */
+  beginOutcome(): boolean;
   /** Fits any caption to the screen. */
   reword<Words extends CaptionText>(words: Words): Words;
   explainEnd(draft: Draft, verdict: Verdict): Draft;
-  tellCleanEnd(verdicts: readonly Verdict[]): Draft;
+  tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): Draft;
 }

@@ -8,6 +8,7 @@ import { count } from '../../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -97,7 +98,7 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
   return {
     ...SHORT_REQUESTS_WAIT,
     memory: NEEDS_TIME,
-    monitor() {
+    monitor(onRepeat) {
       const observe = observeDurations(operation);
       const queueing = trackQueueing(within);
       const isPrompt = new Map<string, boolean>();
@@ -114,7 +115,11 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
           if (sample.duration <= within || isPrompt.get(sample.request)) return;
           const sentence =
             `${sample.node} waited ` + `${formatRoundedTime(sample.duration)} for a ${operation}.`;
-          violation ??= violated(sentence, [sample.begun, sample.ended]);
+          violation = keepFirst(
+            violation,
+            violated(sentence, [sample.begun, sample.ended]),
+            onRepeat,
+          );
         },
         verdict: () =>
           violation ??
@@ -159,7 +164,7 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
   return {
     ...HEARTBEAT_HEARD_LATE,
     memory: NEEDS_TIME,
-    monitor() {
+    monitor(onRepeat) {
       const observe = observeGaps(topic);
       const queueing = trackQueueing(period / 2);
       let handled = 0;
@@ -173,9 +178,10 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
           const { node, length, witness } = gap;
           const seq = String(readFact(event, 'observed')?.version);
           if (length <= period * 1.5 || queueing.isPrompt(seq, event.at)) return;
-          violation ??= violated(
-            `${node} handled no heartbeat for ${formatRoundedTime(length)}.`,
-            witness,
+          violation = keepFirst(
+            violation,
+            violated(`${node} handled no heartbeat for ${formatRoundedTime(length)}.`, witness),
+            onRepeat,
           );
         },
         verdict: () =>

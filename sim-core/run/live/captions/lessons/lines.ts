@@ -16,7 +16,7 @@ const BREAKS: readonly RegExp[] = [
 const MIN_TEXT_LENGTH = 14;
 
 /** Spreads a text over both lines if it needs them. Its last sentences go if they do not fit. */
-export function breakLines(whole: string): CaptionText {
+export function breakLines(whole: string, limit = MAX_REASON_LENGTH): CaptionText {
   if (whole.length <= MAX_TEXT_LENGTH) return { text: whole, reason: '' };
   // A break should neither split a quotation nor leave a sentence's last word alone.
   const isAwkward = (index: number) =>
@@ -25,21 +25,21 @@ export function breakLines(whole: string): CaptionText {
     .map(({ index }) => index)
     .filter((index) => index >= MIN_TEXT_LENGTH && index <= MAX_TEXT_LENGTH)
     .sort((a, b) => Number(isAwkward(a)) - Number(isAwkward(b)));
-  const fits = (index: number) => keepSentences(whole.slice(index + 1)) !== '';
+  const fits = (index: number) => keepSentences(whole.slice(index + 1), limit) !== '';
   const place = places.find((index) => whole[index - 1] === '.' || fits(index)) ?? places[0];
   if (place === undefined) return { text: formatWords(whole, MAX_TEXT_LENGTH), reason: '' };
-  return { text: whole.slice(0, place), reason: shortenReason(whole.slice(place + 1)) };
+  return { text: whole.slice(0, place), reason: shortenReason(whole.slice(place + 1), limit) };
 }
 
-export function fitLines({ text, reason }: CaptionText): CaptionText {
-  if (text.length > MAX_TEXT_LENGTH) return breakLines(`${text} ${reason}`.trim());
-  return { text, reason: shortenReason(reason) };
+export function fitLines({ text, reason }: CaptionText, limit = MAX_REASON_LENGTH): CaptionText {
+  if (text.length > MAX_TEXT_LENGTH) return breakLines(`${text} ${reason}`.trim(), limit);
+  return { text, reason: shortenReason(reason, limit) };
 }
 
 /** Returns the first sentences that fit the second line, or ''. */
-export function keepSentences(reason: string): string {
-  if (reason.length <= MAX_REASON_LENGTH) return reason;
-  return reason.slice(0, reason.lastIndexOf('. ', MAX_REASON_LENGTH - 1) + 1);
+export function keepSentences(reason: string, limit = MAX_REASON_LENGTH): string {
+  if (reason.length <= limit) return reason;
+  return reason.slice(0, reason.lastIndexOf('. ', limit - 1) + 1);
 }
 
 /** Replaces the error codes and request ids of the built-in protocols. */
@@ -61,9 +61,9 @@ function isEnclosed(text: string, index: number): boolean {
   return /“[^”]*$|\([^)]*$/.test(text.slice(0, index));
 }
 
-function shortenReason(reason: string): string {
-  const sentences = keepSentences(reason);
+function shortenReason(reason: string, limit: number): string {
+  const sentences = keepSentences(reason, limit);
   if (sentences !== '' || reason === '') return sentences;
-  const clause = /^.{30,}(?=; |, (?:and|but|so|which) )/.exec(reason.slice(0, MAX_REASON_LENGTH));
-  return clause ? `${clause[0]}.` : formatWords(reason, MAX_REASON_LENGTH - 1);
+  const clause = /^.{30,}(?=; |, (?:and|but|so|which) )/.exec(reason.slice(0, limit));
+  return clause ? `${clause[0]}.` : formatWords(reason, limit - 1);
 }

@@ -5,27 +5,35 @@
 import { canonical } from '../../../../base/json.ts';
 import type { Micros } from '../../../../base/time.ts';
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
+import type { LiveSettings } from '../../../../lesson/live.ts';
 import { isInTransit, type EventKind, type TraceEvent } from '../../../../trace/event.ts';
 import { isFaultEvent } from '../../../../trace/faults/event-kinds.ts';
 import { getActor } from '../../../../trace/words/facts.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { findCaller } from '../../../story/operations.ts';
-import type { CaptionText } from '../caption.ts';
+import { MAX_OUTCOME_LENGTH, MAX_REASON_LENGTH, type CaptionText } from '../caption.ts';
 import type { CommentedOptions, Commentator } from '../commentator.ts';
 import type { Call, Draft, Scene } from '../narrator.ts';
 import { startSentence } from '../node-words.ts';
+import { Outcomes } from '../outcome/outcomes.ts';
 import { nameCallOf } from '../tell-calls.ts';
 import { explainEvent } from '../tell-nodes.ts';
-import type { NarrateScript, ScriptNarrator, Telling } from '../telling.ts';
+import type { Instant, NarrateScript, ScriptNarrator, Telling, TimedOutcome } from '../telling.ts';
 import { introduceLesson } from './intro.ts';
 import { breakLines, fitLines, keepSentences, toPlainWords } from './lines.ts';
 import { MachineNews } from './machine-news.ts';
 import { nameSendSeries, toNews, WEIGHTS, type News } from './news.ts';
 import { Script, type ScriptLine } from './script.ts';
-import { explainFinding, fitFinding, summariseVerdicts } from './verdicts.ts';
+import {
+  explainFinding,
+  fitFinding,
+  isRestated,
+  summariseVerdicts,
+  tellRepeat,
+} from './verdicts.ts';
 
-export const narrateLesson: NarrateScript = (prepared, pace) => (telling) =>
-  new LessonNarrator(prepared, pace, telling);
+export const narrateLesson: NarrateScript = (prepared, settings) => (telling) =>
+  new LessonNarrator(prepared, settings, telling);
 
 /** Real seconds at normal speed: to read a caption, and the silence before a call's start. */
 const SECONDS = { reading: 3, beforeStart: 1 } as const;
@@ -35,11 +43,20 @@ const MAX_LOSSES = 2;
 const MAX_KEY_NEWS = 8;
 const BOOKKEEPING: readonly EventKind[] = ['step', 'take', 'timerSet', 'timerCancelled'];
 
+interface OtherNews {
+  readonly draft: Draft;
+  /** True if it says nothing that should replace the outcome. */
+  readonly isRepeat: boolean;
+}
+
 class LessonNarrator implements ScriptNarrator {
   readonly readingTime: Micros;
   private readonly script: Script;
   private readonly machines: MachineNews;
   private readonly commentator: Commentator | undefined;
+  private readonly outcomes: Outcomes;
+  /** The commentator's topics since the latest fault or action. */
+  private readonly topics = new Set<string>();
   private readonly callers = new WeakMap<TraceEvent, string>();
   /** The events that the story's patterns match. */
   private readonly decisive = new WeakSet<TraceEvent>();
@@ -47,6 +64,11 @@ class LessonNarrator implements ScriptNarrator {
   private readonly repeats = new Map<string, { readonly count: number; readonly text: string }>();
   /** By claim: the line that explained its violation. */
   private readonly causes = new Map<string, ScriptLine>();
+  /** By claim: the number of its violations, and the latest. */
+  private readonly violations = new Map<
+    string,
+    { readonly count: number; readonly last: Verdict }
+  >();
   private readonly announced = new WeakSet<Call>();
   /** By node: its latest mark. */
   private readonly marks = new Map<string, string>();
@@ -58,18 +80,24 @@ class LessonNarrator implements ScriptNarrator {
 
   constructor(
     private readonly prepared: PreparedRun,
-    private readonly pace: Micros,
+    private readonly settings: LiveSettings,
     private readonly telling: Telling,
   ) {
     this.script = new Script(prepared);
     this.machines = new MachineNews(prepared, telling);
     const options: CommentedOptions = prepared.cluster.live ?? {};
     this.commentator = options.comment?.();
-    this.readingTime = SECONDS.reading * pace;
+    this.readingTime = SECONDS.reading * settings.pace;
+    const { script, commentator } = this;
+    this.outcomes = new Outcomes({ prepared, settings, commentator, script }, telling);
   }
 
   get isFollowed(): boolean {
     return this.script.isFollowed;
+  }
+
+  get hasOutcome(): boolean {
+    return this.outcomes.isStanding;
   }
 
   open(generic: CaptionText): CaptionText {
@@ -79,7 +107,9 @@ class LessonNarrator implements ScriptNarrator {
   see(event: TraceEvent, entered?: readonly string[]): boolean {
     const { kind, why } = event;
     const isTurn = isFaultEvent(kind) && kind !== 'linkDown' && kind !== 'weather';
+    this.outcomes.ledger.see(event);
     if (isTurn && !this.script.isFollowed) this.repeats.clear();
+    if (isTurn) this.topics.clear();
     if (this.script.see(event, entered)) this.decisive.add(event);
     if (this.commentator && !BOOKKEEPING.includes(kind)) return this.events.push(event) > 0;
     if (this.decisive.has(event) || why === 'you' || this.machines.isStep(event)) return true;
@@ -139,8 +169,15 @@ class LessonNarrator implements ScriptNarrator {
       this.telling.scene.queued.length === 0;
     const hasRoom = key.length + lines.length === 0 && (actions.length === 0 || isAnswered);
     const own = comments.filter(({ kind }) => kind !== 'finding');
-    const others = hasRoom && !this.commentator ? this.tellOtherNews() : own;
-    const drafts = [...actions, ...key, ...others, ...beats, ...findings];
+    const others =
+      hasRoom && !this.commentator ? this.tellOtherNews() : own.map((one) => this.sortComment(one));
+    const all = [...actions, ...key, ...others.map(({ draft }) => draft), ...beats, ...findings];
+    const news = all.filter(
+      (one) => !others.some(({ draft, isRepeat }) => isRepeat && draft === one),
+    );
+    this.outcomes.seeNews(news.map((draft) => this.reword(draft)));
+    // The outcome already covers what repeats.
+    const drafts = this.hasOutcome ? [] : all;
     this.news = [];
     this.events = [];
     this.machines.endInstant();
@@ -148,11 +185,22 @@ class LessonNarrator implements ScriptNarrator {
     return drafts;
   }
 
+  planOutcome(instant: Instant): TimedOutcome | null {
+    return this.outcomes.plan(instant);
+  }
+
+  beginOutcome(): boolean {
+    const isNew = !this.outcomes.isStanding;
+    this.outcomes.isStanding = true;
+    return isNew;
+  }
+
   reword<Words extends CaptionText>(words: Words): Words {
     if ('isUncut' in words) return words;
-    if (this.telling.guide.words?.isLiteral) return { ...words, ...fitLines(words) };
+    const limit = 'isOutcome' in words ? MAX_OUTCOME_LENGTH : MAX_REASON_LENGTH;
+    if (this.telling.guide.words?.isLiteral) return { ...words, ...fitLines(words, limit) };
     const plain = { text: toPlainWords(words.text), reason: toPlainWords(words.reason) };
-    return { ...words, ...fitLines(plain) };
+    return { ...words, ...fitLines(plain, limit) };
   }
 
   explainEnd(draft: Draft, verdict: Verdict): Draft {
@@ -167,8 +215,20 @@ class LessonNarrator implements ScriptNarrator {
     };
   }
 
-  tellCleanEnd(verdicts: readonly Verdict[]): Draft {
-    return summariseVerdicts(verdicts, this.prepared, this.script, this.telling);
+  tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): Draft {
+    const end = summariseVerdicts(verdicts, this.prepared, this.script, this.telling);
+    return this.outcomes.tellEnd(
+      end,
+      verdicts.some(({ outcome }) => outcome === 'unknown'),
+      instant,
+    );
+  }
+
+  private sortComment(draft: Draft): OtherNews {
+    const { topic = draft.text } = draft;
+    const isRepeat = this.topics.has(topic) && !draft.call?.command;
+    this.topics.add(topic);
+    return { draft, isRepeat };
   }
 
   /** The story's lines outrank all comments but findings. An unchecked claim has no finding. */
@@ -207,8 +267,15 @@ class LessonNarrator implements ScriptNarrator {
     // A longer line would replace the headline, without saying what is violated.
     const brief = lines.findLast(({ text }) => keepSentences(text) === text);
     return sorted.flatMap((verdict): Draft[] => {
-      const draft = told.find(({ claim }) => claim === verdict.claim);
+      const draft = told.find(
+        ({ claim, events }) => claim === verdict.claim && events === verdict.witness,
+      );
       if (!draft) return [];
+      const earlier = this.violations.get(verdict.claim);
+      if (earlier && isRestated(verdict, earlier.last)) return [];
+      const count = (earlier?.count ?? 0) + 1;
+      this.violations.set(verdict.claim, { count, last: verdict });
+      if (earlier) return [tellRepeat(draft, verdict, count, this.telling)];
       const line = findOwn(verdict) ?? (verdict === sorted.at(-1) ? brief : undefined);
       if (line) this.causes.set(verdict.claim, line);
       const finding = fitFinding(draft, explainFinding(draft, verdict, line, this.telling));
@@ -262,7 +329,7 @@ class LessonNarrator implements ScriptNarrator {
   }
 
   /** Tells the most important news that is no repeat. */
-  private tellOtherNews(): Draft[] {
+  private tellOtherNews(): OtherNews[] {
     const weigh = ({ event, weight }: News) => {
       const isRaised =
         this.decisive.has(event) && !['timerFired', 'deliver', 'step'].includes(event.kind);
@@ -284,7 +351,12 @@ class LessonNarrator implements ScriptNarrator {
       this.repeats.set(series, { count: count + 1, text: worded.text });
       const isResult = weight === WEIGHTS.outcome && !this.script.isFollowed;
       const kind = isResult || isDecisive ? 'result' : 'progress';
-      return [{ ...withoutTopic(worded), kind, isWhole: true }];
+      const isSetback = isInTransit(event.kind) || (event.kind === 'end' && event.why !== 'ok');
+      const isRepeat =
+        count > 0 ||
+        (weight <= WEIGHTS.detail && !isDecisive) ||
+        (isSetback && this.outcomes.isOver(event.at) && this.hasOutcome);
+      return [{ draft: { ...withoutTopic(worded), kind, isWhole: true }, isRepeat }];
     }
     return [];
   }
@@ -306,7 +378,7 @@ class LessonNarrator implements ScriptNarrator {
     if (event.kind === 'begin') {
       const saysLittle =
         isFollowed && this.toldAt >= 0 && !this.telling.scene.findCall(event)?.sent;
-      return !saysLittle && silence >= SECONDS.beforeStart * this.pace;
+      return !saysLittle && silence >= SECONDS.beforeStart * this.settings.pace;
     }
     // A protocol may report nothing but its messages.
     if (this.telling.guide.words?.isLiteral) return !isFollowed || isSilent;

@@ -31,7 +31,7 @@ export interface ScriptLine {
 }
 
 export class Script {
-  private readonly unedited: WatchedRun | null;
+  readonly unedited: WatchedRun | null;
   private readonly lines: readonly ScriptLine[];
   private readonly watch: StoryWatcher;
   private readonly told = new Set<ScriptLine>();
@@ -51,6 +51,13 @@ export class Script {
   /** True while the author's sentences tell the run. */
   get isFollowed(): boolean {
     return !this.hasDiverged && this.lines.some(({ needsEnd }) => !needsEnd);
+  }
+
+  /** True while the author has more sentences for the run. */
+  get isUnfolding(): boolean {
+    return (
+      !this.hasDiverged && this.lines.some((line) => !line.needsEnd && line.event >= this.shared)
+    );
   }
 
   /** Returns true if a beat matches the event. It then matters even in a run that has diverged. */

@@ -3,6 +3,7 @@ import { count } from '../../../../base/text/format.ts';
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { toClause } from '../../../story/beat.ts';
+import { formatPosition } from '../../../story/operations.ts';
 import { rankVerdicts } from '../../../story/verdicts.ts';
 import { describeVerdict, nameClaim } from '../findings.ts';
 import type { Draft, Scene } from '../narrator.ts';
@@ -29,6 +30,23 @@ export function fitFinding(draft: Draft, reason: string): Draft {
   if (reason === '' || keepSentences(reason) !== '') return finding;
   const word = draft.tone === 'violated' ? 'Violation' : 'Observed';
   return { ...finding, ...breakLines(`${word}: ${toClause(reason)}.`) };
+}
+
+/** True if a checker reports the same fault again, as it may at each later event. */
+export function isRestated(verdict: Verdict, last: Verdict): boolean {
+  return verdict.sentence === last.sentence && verdict.witness[0] === last.witness[0];
+}
+
+/** Later violations of a claim share one entry of the history. */
+const MAX_NUMBERED = 3;
+
+/** @param nth the violation's place among those of its claim, from 2 */
+export function tellRepeat(draft: Draft, verdict: Verdict, nth: number, telling: Telling): Draft {
+  const text = `${draft.text.slice(0, -1)}, for the ${formatPosition(nth)} time.`;
+  const reason = describeCause(verdict, telling);
+  if (nth <= MAX_NUMBERED) return fitFinding({ ...draft, text }, reason);
+  const { mark: _, ...unnumbered } = draft;
+  return fitFinding({ ...unnumbered, text, topic: verdict.claim, isTally: true }, reason);
 }
 
 /** Names what is undecided, or else what was observed, or else what did not happen. */

@@ -1,0 +1,41 @@
+/** The run without the user's edits. It shows what they have cost, and what they have not caused. */
+import type { Verdict } from '../../../../checkers/claims/claim.ts';
+import type { Lesson } from '../../../../lesson/lesson.ts';
+import { isLeftOpen } from '../../../../trace/event.ts';
+import type { Guide } from '../../../../trace/guide.ts';
+import type { WatchedRun } from '../../../story/beat.ts';
+import type { Call } from '../narrator.ts';
+
+export interface Baseline {
+  /** The number of calls that succeed, without the routine ones. */
+  readonly succeeded: number;
+  /** True if the same call begins at the same time there, and never ends. */
+  isLeftOpen(call: Call): boolean;
+  /** True if the claim is violated there in the same way. */
+  isShared(verdict: Verdict): boolean;
+  /** False for an event that is only worth watching for, whose absence is no fault. */
+  isRequired(verdict: Verdict): boolean;
+}
+
+/** @param run null if the lesson has no story, which would have needed the run */
+export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guide): Baseline {
+  const begins = new Map<string, number>();
+  const open = new Set<string>();
+  let succeeded = 0;
+  for (let index = 0; run && index < run.trace.length; index++) {
+    const kind = run.trace.kind(index);
+    if (kind !== 'begin' && kind !== 'end') continue;
+    const event = run.trace.event(index);
+    const { node, n, at, type, why } = event;
+    if (kind === 'begin') begins.set(`${node} ${n}`, at);
+    else if (isLeftOpen(event)) open.add(`${node} ${type} ${begins.get(`${node} ${n}`)}`);
+    else if (why === 'ok' && !guide.steps?.routine?.includes(type)) succeeded++;
+  }
+  const findOwn = ({ claim }: Verdict) => run?.verdicts.find((one) => one.claim === claim);
+  return {
+    succeeded,
+    isLeftOpen: ({ node, name, begin }) => open.has(`${node} ${name} ${begin.at}`),
+    isShared: (verdict) => findOwn(verdict)?.sentence === verdict.sentence,
+    isRequired: ({ claim }) => lesson.variants.some(({ expect }) => expect[claim]?.is === 'holds'),
+  };
+}

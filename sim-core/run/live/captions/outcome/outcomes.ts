@@ -1,0 +1,202 @@
+/**
+ * The outcome caption of a lesson or a protocol. It is due when the run comes to rest, when nothing
+ * new has happened for a while, and at the lesson's end. It then stands until there is news, and is
+ * worded again at every instant.
+ */
+import type { Micros } from '../../../../base/time.ts';
+import type { Verdict } from '../../../../checkers/claims/claim.ts';
+import type { LiveSettings } from '../../../../lesson/live.ts';
+import { getTone } from '../../../../lesson/words/verdict-tone.ts';
+import type { PreparedRun } from '../../../prepare.ts';
+import type { WatchedRun } from '../../../story/beat.ts';
+import { readContinuation } from '../caption.ts';
+import type { Commentator } from '../commentator.ts';
+import type { Draft } from '../narrator.ts';
+import { startSentence } from '../node-words.ts';
+import type { Instant, Telling, TimedOutcome } from '../telling.ts';
+import { readBaseline, type Baseline } from './baseline.ts';
+import { Ledger, setLast } from './ledger.ts';
+import { summarise, type Summary, type ToldFinding } from './summarise.ts';
+
+/** Real seconds at normal speed. */
+const SECONDS = {
+  /** The last caption of a run at rest gets onto the screen, which keeps it until it is read. */
+  rest: 0.1,
+  silence: 3,
+} as const;
+
+export interface OutcomeSources {
+  readonly prepared: PreparedRun;
+  readonly settings: LiveSettings;
+  readonly commentator: Commentator | undefined;
+  readonly script: {
+    /** True while the story has more to tell. */
+    readonly isUnfolding: boolean;
+    readonly unedited: WatchedRun | null;
+    findLastLine(verdict: Verdict): { readonly text: string } | undefined;
+  };
+}
+
+export class Outcomes {
+  readonly ledger: Ledger;
+  isStanding = false;
+  /** By claim: the latest finding. The latest of all comes last. */
+  private readonly findings = new Map<string, ToldFinding & Pick<Draft, 'tone'>>();
+  private baseline: Baseline | undefined;
+  private latest: Draft | null = null;
+  private newsAt: Micros = 0;
+  private commandAt: Micros | null = null;
+  /** The last time at which the outcome was due, but had nothing to say. */
+  private askedAt: Micros = 0;
+
+  constructor(
+    private readonly sources: OutcomeSources,
+    private readonly telling: Telling,
+  ) {
+    this.ledger = new Ledger(telling);
+  }
+
+  /** Notes the captions of an instant that are no repeats. */
+  seeNews(drafts: readonly Draft[]): void {
+    const { now } = this.telling.scene;
+    for (const draft of drafts) {
+      const { kind, tone, claim, events = [], mark } = draft;
+      const text = startSentence(draft.text);
+      const reason = startSentence(draft.reason);
+      this.isStanding = false;
+      this.newsAt = now;
+      this.latest = { ...draft, text, reason };
+      if (kind === 'action' && mark) this.ledger.editedAt = now;
+      else if (kind === 'action') this.commandAt = now;
+      if (kind !== 'finding' || !tone || claim === undefined) continue;
+      const isViolation = tone === 'violated';
+      const shown = mark ? [...events, mark.event] : events;
+      // A long sentence goes on in the second line.
+      const rest = readContinuation(draft);
+      const words = { text: `${text} ${rest}`.trim(), reason: reason.slice(rest.length).trim() };
+      setLast(this.findings, claim, { ...words, at: now, tone, isViolation, events: shown });
+    }
+  }
+
+  /** Returns the outcome if it stands now, or becomes due before the run's next instant. */
+  plan(instant: Instant): TimedOutcome | null {
+    const { now, next, isAtRest } = instant;
+    const { scriptEnds = Infinity } = this.sources.settings;
+    const stands = this.isStanding;
+    const ends = scriptEnds > now || this.isLastInstant(instant) ? scriptEnds : Infinity;
+    const due = stands ? now : Math.min(ends, Math.max(now, this.findDueTime(instant)));
+    for (const at of due < ends && !stands ? [due, ends] : [due]) {
+      if (at >= next && at > now) return null;
+      const isOver = this.isOver(at);
+      if (!stands && !isAtRest && !isOver && this.sources.script.isUnfolding) continue;
+      const summary = this.summarise(instant, at);
+      const hasSettled = isAtRest || isOver;
+      const isNeeded = summary.isPlain
+        ? hasSettled && this.needsResult(summary)
+        : !this.isTold(summary);
+      if (stands || isNeeded) return this.toTimed(summary, at);
+      if (at === now) this.askedAt = now;
+    }
+    return null;
+  }
+
+  /** Adds the outcome to the last caption of a run that has no violation, unless all went well. */
+  tellEnd(end: Draft, isUndecided: boolean, instant: Instant): Draft {
+    const summary = this.summarise({ ...instant, judge: () => [] }, instant.now);
+    const { text, reason, stall, events = [], isPlain } = summary;
+    if (isPlain) return end;
+    // An observation and an undecided claim stay the reason.
+    if (end.kind === 'finding' || isUndecided)
+      return stall ? { ...end, text: `Finished, with no violation. ${text}`, events } : end;
+    return {
+      kind: stall ? 'finding' : 'result',
+      ...(stall && { tone: 'observed' }),
+      text: `Finished, with no violation. ${text}`,
+      reason,
+      events,
+      isOutcome: true,
+    };
+  }
+
+  /** A protocol that never rests has no script to wait for. */
+  isOver(at: Micros): boolean {
+    return at >= (this.sources.settings.scriptEnds ?? 0);
+  }
+
+  private isLastInstant({ now }: Instant): boolean {
+    const { scriptEnds, isBusyAtEnd } = this.sources.settings;
+    return now === scriptEnds && isBusyAtEnd === true;
+  }
+
+  private findDueTime({ now, isAtRest }: Instant): Micros {
+    const { pace } = this.sources.settings;
+    // An action has the microsecond after it too.
+    if (isAtRest) return now + 2 + Math.ceil(SECONDS.rest * pace);
+    return Math.max(this.newsAt + SECONDS.silence * pace, this.askedAt + pace);
+  }
+
+  /** The effect of a command, and the last sentence of a story, are outcomes themselves. */
+  private needsResult({ text }: Summary): boolean {
+    const { latest, ledger } = this;
+    if (!latest || latest.call?.command) return false;
+    if (latest.kind === 'action') return latest.mark !== undefined;
+    if (ledger.editedAt !== null && ledger.editedAt >= (this.commandAt ?? 0)) return true;
+    return this.commandAt === null && !latest.isBeat && text !== latest.text;
+  }
+
+  /** True if the latest caption is the finding that the outcome would only repeat. */
+  private isTold({ text, reason, stall }: Summary): boolean {
+    return (
+      !stall && `${this.latest?.text} ${this.latest?.reason}`.trim() === `${text} ${reason}`.trim()
+    );
+  }
+
+  private summarise({ isAtRest, judge }: Instant, now: Micros): Summary {
+    const { prepared, settings, commentator, script } = this.sources;
+    const own = commentator?.summarise(this.telling.scene);
+    if (own)
+      return {
+        ...own,
+        text: startSentence(own.text),
+        isPlain: !own.stall && this.findings.size === 0,
+      };
+    const { lesson } = prepared.scenario;
+    const variant = lesson.variants.find(({ id }) => id === prepared.spec.variant) ?? {
+      expect: {},
+    };
+    const isOver = this.isOver(now);
+    const { isLiteral } = this.telling.guide.words ?? {};
+    const verdicts = (isAtRest || isOver ? judge() : []).map((verdict) => {
+      return { ...verdict, tone: getTone(verdict, lesson, variant, isLiteral) };
+    });
+    const state = {
+      now,
+      isAtRest,
+      isOver,
+      patience: SECONDS.silence * settings.pace,
+      verdicts: verdicts.filter(({ claim }) => !this.findings.has(claim)),
+      told: [...this.findings.values()],
+      baseline: (this.baseline ??= readBaseline(script.unedited, lesson, this.telling.guide)),
+      // The author's sentence may say what never happens.
+      findStoryLine: (one: Verdict) => (isAtRest ? script.findLastLine(one)?.text : undefined),
+    };
+    return summarise(state, this.ledger, this.telling);
+  }
+
+  private toTimed({ text, reason, events, stall }: Summary, at: Micros): TimedOutcome {
+    const findings = [...this.findings];
+    const [claim, finding] =
+      findings.findLast(([, one]) => one.isViolation) ?? findings.at(-1) ?? [];
+    const tone = finding?.isViolation ? 'violated' : stall ? 'observed' : finding?.tone;
+    const draft: Draft = {
+      kind: tone ? 'finding' : 'result',
+      text,
+      reason,
+      isOutcome: true,
+      ...(events && { events }),
+      ...(tone && { tone }),
+      ...(claim !== undefined && { claim }),
+    };
+    return { at, draft, ...(stall && { stall }) };
+  }
+}

@@ -1,0 +1,171 @@
+/** Stalls: who waits for what. They come from open calls, locks, scripts and elections. */
+import { getFields } from '../../../../base/text/fields.ts';
+import { count, formatAlternatives, formatList } from '../../../../base/text/format.ts';
+import { formatRoundedTime, type Micros } from '../../../../base/time.ts';
+import type { ResourceRequest } from '../../../../checkers/waiting/wait-for.ts';
+import { getTermName } from '../../../../trace/words/term.ts';
+import { listWaits } from '../../../../trace/words/user-script.ts';
+import type { Call } from '../narrator.ts';
+import { nameNode, nameNodes } from '../node-words.ts';
+import { nameCall } from '../tell-calls.ts';
+import type { Telling } from '../telling.ts';
+import type { Baseline } from './baseline.ts';
+import { describeLastExchange, findObstacle, hasOutage, type Statement } from './causes.ts';
+import type { Ledger } from './ledger.ts';
+
+export interface Moment {
+  readonly now: Micros;
+  /** True if nothing more happens unless the user acts. */
+  readonly isAtRest: boolean;
+  /** True from the end of the lesson's ordinary run on. */
+  readonly isOver: boolean;
+  /** A wait of this length is long. */
+  readonly patience: Micros;
+  readonly baseline: Baseline;
+}
+
+/** One part of an outcome. */
+export interface Finding extends Statement {
+  /** Its causes, the most important first. */
+  readonly details: readonly Statement[];
+  /** True if the run without the user's faults has it too. */
+  readonly isShared?: boolean;
+  /** A few words for the header. */
+  readonly stall?: string;
+}
+
+const MAX_NAMES_LENGTH = 52;
+/** A candidate that has lost this many elections is in a loop. */
+const MIN_CANDIDACIES = 3;
+
+/** The most important comes first. */
+export function listStalls(moment: Moment, ledger: Ledger, telling: Telling): Finding[] {
+  return [
+    findStuckCalls(moment, ledger, telling),
+    findLockWait(moment, ledger, telling),
+    findFailedElections(ledger, telling),
+  ].filter((one) => one !== null);
+}
+
+/** "P1 and P3 wait for “decision”". A server that waits for its next request is left out. */
+export function listScriptWaits(ledger: Ledger, { scene }: Telling): Statement[] {
+  const waiters = new Map<string, string[]>();
+  for (const node of scene.nodes.filter((one) => scene.getStatus(one) === 'up')) {
+    for (const [, wait] of listWaits(scene.listParts(node)[0]?.context['$runtime'])) {
+      const types = [wait['types'] ?? []].flat().map(String);
+      const isNew = !types.some((type) => ledger.received.get(node)?.has(type));
+      const hasBegun = 'callId' in wait || Object.keys(getFields(wait['received'] ?? null)).length;
+      if (types.length === 0 || !(hasBegun || (isNew && ledger.sent.has(node)))) continue;
+      const awaited = formatAlternatives(types.map((type) => `“${type}”`));
+      waiters.set(awaited, [...new Set([...(waiters.get(awaited) ?? []), node])]);
+    }
+  }
+  return [...waiters].map(([awaited, nodes]) => {
+    const text = `${nameNodes(nodes)} ${nodes.length > 1 ? 'wait' : 'waits'} for ${awaited}.`;
+    return { text, events: [] };
+  });
+}
+
+function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Finding | null {
+  const { scene } = telling;
+  const isSuspect = moment.isOver || hasOutage(ledger, scene) || ledger.dropped.length > 0;
+  const stuck = scene.calls.flatMap((call) => {
+    if (ledger.isRoutine(call)) return [];
+    const isPaused = scene.getStatus(call.node) === 'paused';
+    const obstacle = isPaused ? null : findObstacle(call.begin, ledger, telling);
+    const isLong = isSuspect && moment.now - call.begin.at >= moment.patience;
+    const isStuck = moment.isAtRest || isPaused || isLong || obstacle?.isDirect;
+    return isStuck ? [{ call, obstacle }] : [];
+  });
+  const calls = stuck.map(({ call }) => call);
+  const [first] = calls;
+  if (!first) return null;
+  const isPaused = scene.getStatus(first.node) === 'paused';
+  const cause =
+    stuck.find(({ obstacle }) => obstacle)?.obstacle ??
+    (!isPaused && describeLastExchange(first.begin, ledger, telling));
+  const isOne = calls.length === 1;
+  const stopped = isOne ? 'is stuck' : 'are stuck';
+  const since = formatRoundedTime(first.begin.at);
+  const waiting = isOne ? `has waited since ${since}` : 'get no answer';
+  const verb = moment.isAtRest ? stopped : isOne ? 'waits' : 'wait';
+  return {
+    text: `${nameCalls(calls, telling)} ${moment.isAtRest ? stopped : waiting}.`,
+    events: calls.map(({ begin }) => begin.index),
+    details: [...describeMinority(ledger, telling), ...(cause ? [cause] : [])],
+    isShared: calls.every((call) => moment.baseline.isLeftOpen(call)),
+    stall: `${count(calls.length, 'call')} ${verb}`,
+  };
+}
+
+/** A leader's cluster is the nodes of its group to which it has sent messages in its term. */
+function describeMinority(ledger: Ledger, telling: Telling): Statement[] {
+  const leader = ledger.findLeader();
+  if (!leader) return [];
+  const { node, index } = leader;
+  const { nodes } = telling.openTrace();
+  const { group } = nodes.find(({ name }) => name === node) ?? {};
+  const members = nodes.filter((one) => {
+    const isPeer = (ledger.sent.get(node)?.get(one.name) ?? -1) > index && one.group === group;
+    return isPeer || one.name === node;
+  });
+  const reached = members.filter(({ name }) => telling.scene.canReach(node, name)).length;
+  if (2 * reached > members.length) return [];
+  const text = `The leader, ${nameNode(node)}, reaches only ${reached} of ${members.length} servers.`;
+  return [{ text, events: [] }];
+}
+
+function nameCalls(calls: readonly Call[], telling: Telling): string {
+  const names = new Set(calls.map((call) => nameCall(call, telling)));
+  const listed = formatList([...names]);
+  const isBrief = names.size === calls.length && listed.length <= MAX_NAMES_LENGTH;
+  if (calls.length === 1 || isBrief) return listed;
+  const clients = nameNodes([...new Set(calls.map(({ node }) => node))]);
+  return `${calls.length} calls${clients.length <= MAX_NAMES_LENGTH ? ` of ${clients}` : ''}`;
+}
+
+function findLockWait(moment: Moment, ledger: Ledger, { scene }: Telling): Finding | null {
+  const { locks, crashes } = ledger;
+  const waiters = locks.pendingRequests.filter(({ node, at }) => {
+    const isLong = moment.isAtRest || moment.now - at >= moment.patience;
+    return isLong && scene.getStatus(node) === 'up';
+  });
+  const [first] = waiters;
+  if (!first) return null;
+  const { resource } = first;
+  const same = waiters.filter((one) => one.resource === resource);
+  // A server that restarts has forgotten the locks that it granted.
+  const holders = locks.holdersOf(resource).filter(({ by, node, event }) => {
+    return by === node || (crashes.get(node)?.index ?? -1) < event;
+  });
+  const holds = holders.length > 1 ? 'have not released' : 'has not released';
+  const held = holders.length === 0 ? '' : `, which ${nameParties(holders)} ${holds}`;
+  return {
+    text: `${nameParties(same)} ${same.length > 1 ? 'wait' : 'waits'} for ${resource}${held}.`,
+    events: [...same, ...holders].map(({ event }) => event),
+    details: [],
+    stall: `${nameParties(same)} ${same.length > 1 ? 'are' : 'is'} blocked`,
+  };
+}
+
+/** A thread or a job has a name such as `A/worker` or `A: Q`. */
+function nameParties(requests: readonly ResourceRequest[]): string {
+  return formatList(requests.map(({ by }) => nameNode(by.replace(/^.*(?:\/|: )/, ''))));
+}
+
+function findFailedElections(ledger: Ledger, { scene, guide }: Telling): Finding | null {
+  const { count: tries, byNode } = ledger.candidacies;
+  const isUp = (node: string) => scene.getStatus(node) === 'up';
+  const candidates = [...byNode.values()].filter(({ node }) => isUp(node));
+  const [first] = candidates;
+  if (!first || tries < MIN_CANDIDACIES || ledger.findLeader()) return null;
+  const term = Math.max(...candidates.map(({ data }) => Number(getFields(data)['term'])));
+  const names = nameNodes(candidates.map(({ node }) => node).sort());
+  const text = `${names} stood for election without winning, up to ${getTermName(guide, first.node)} ${term}.`;
+  return {
+    text: 'No leader is elected.',
+    events: [],
+    details: [{ text, events: candidates.map(({ index }) => index) }],
+    stall: 'No leader',
+  };
+}
