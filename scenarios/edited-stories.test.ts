@@ -14,15 +14,34 @@ import { SCENARIOS } from './all.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
 import { describeFault } from '../sim-core/lesson/words/describe-fault.ts';
 
+/** Returns the generated sentences. */
 function tell(run: string, ...interventions): string {
+  return listBeats(run, ...interventions)
+    .flatMap(({ text, authored }) => (authored === undefined ? text : []))
+    .join('\n');
+}
+
+function listBeats(run: string, ...interventions) {
   const [scenario, variant, seed] = run.split(' ');
   const spec = { scenario, variant, seed: Number(seed), parameters: {}, interventions };
   const shown = runForDisplay(SCENARIOS, spec, { asks: false, isFrozen: false });
   if (!shown.ok) throw new Error(shown.error);
-  return shown.value.beats
-    .flatMap(({ text, authored }) => (authored === undefined ? text : []))
-    .join('\n');
+  return shown.value.beats;
 }
+
+it('keeps the loss that stalls a ring, and tells the stall after a later crash', () => {
+  const beats = listBeats('ring/resize as-written-lossy 2', faultAt(750, crash('B')));
+  expect(beats.map(({ text }) => text).join('\n')).toMatch(
+    /\*new list\* is lost.*\nYou crash B\.\n.*\nA member stayed stopped/,
+  );
+});
+
+it('tells only what has happened before an edit, where the author looks ahead', () => {
+  const [first] = listBeats('proxy/driver datagrams 1', faultAt(60, crash('master'))).filter(
+    ({ text }) => text.includes('datagram'),
+  );
+  expect(first?.text).toBe('A task’s datagram is lost, and the master gets no error.');
+});
 
 it('lets a message wait at a paused node, and names the node that never decides', () => {
   expect(tell('classics/two-generals two-messengers-at-once 3126', faultAt(62.302, pause('B'))))
@@ -82,8 +101,9 @@ it('tells the message that explains a long delay, and no record', () => {
 });
 
 it('tells the partition that an edit heals, and a message that it frees', () => {
-  const story = tell('raft/leader-in-the-minority keeps-on 1', faultAt(480, heal()));
-  expect(story).toContain('The lesson separates A, S1 and S2 from B, S3, S4 and S5.');
+  const beats = listBeats('raft/leader-in-the-minority keeps-on 1', faultAt(480, heal()));
+  const story = beats.map(({ text }) => text).join('\n');
+  expect(story).toMatch(/partition .*S1.*\n(.*\n)*You heal/);
   expect(story).toContain('to S4 arrives; without your edit it is dropped by the partition.');
 });
 

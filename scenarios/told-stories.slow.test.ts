@@ -214,7 +214,7 @@ describe('an authored sentence', () => {
 
   it('is replaced after a concurrent fault, and if a message that it sends is dropped', () => {
     expect(listAuthored(flagged, faultAt(1, { type: 'clockStep', node: 'S1', by: 1 }))).toEqual([]);
-    expect(listAuthored(flagged, drop('S4', 'S1', 'RequestVote'))).toEqual([]);
+    expect(listAuthored(flagged, drop('S4', 'S1', 'RequestVote'))).toEqual(['Somebody wins.']);
   });
 
   it('is replaced in any edited run if its lesson flags no sentence', () => {

@@ -8,6 +8,7 @@ import { sampleRun } from '../testing/sample-run.ts';
 import { findDecidingStep } from '../model/run/opening-step.ts';
 import { layOutLaneLogs } from './logs/lane-logs.ts';
 import { listHighlighted } from '../model/trace-index/drawings.ts';
+import { nameMessage } from '../../sim-core/trace/words/messages.ts';
 import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openEdited, open, openShrunk, draw, drawFrames } from './testing/draw-run.ts';
@@ -182,7 +183,11 @@ it('draws the retry that has the effect of a dropped message', () => {
   const { arrows, trace } = draw(
     openEdited('store/replica-read', 'balanced', 4730, ['N1', 'N3', 'replicate', 1]),
   );
-  const copies = arrows.filter(({ sent }) => trace.type(sent) === 'replicate');
+  const lost = trace.event(arrows.find(({ end }) => end === 'lost')!.sent);
+  const copies = arrows.filter(({ sent }) => {
+    const copy = trace.event(sent);
+    return copy.peer === lost.peer && nameMessage(trace, copy) === nameMessage(trace, lost);
+  });
   expect(copies.map(({ end }) => end).sort()).toEqual(['head', 'lost']);
 });
 

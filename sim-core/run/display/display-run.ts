@@ -128,6 +128,7 @@ export function runForDisplay(
     beats: tellStory({
       scenario,
       spec,
+      claims: cluster.claims,
       edits: spec.interventions.filter((edit) => !result.notApplied.includes(edit)),
       run: { trace: openTrace(trace), verdicts, watch },
       runUnedited: () => runUnedited(shown),

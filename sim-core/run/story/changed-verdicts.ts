@@ -6,14 +6,13 @@ import type { Trace } from '../../trace/trace.ts';
 import type { MatchedBeat } from './authored.ts';
 import type { Comparison } from './comparison.ts';
 import { MAX_STEPS } from './draft.ts';
-import { findWorst, isAuthored, tellVerdict, type Telling } from './telling.ts';
+import { findWorst, isAuthored, isStatedByAuthor, tellVerdict, type Telling } from './telling.ts';
 import {
   nameFinding,
   describeCure,
   describeExcuse,
   describeTurn,
   isNotable,
-  omitValues,
   type TonedVerdict,
 } from './verdicts.ts';
 import { findTrigger } from './beat.ts';
@@ -26,7 +25,7 @@ export interface EditedTelling extends Telling {
 }
 
 /**
- * Tells at most one new finding about safety, one about progress, and one cure.
+ * Tells at most one lasting finding, one new one about safety, one about progress, and one cure.
  * @param isConcluded true if the story's conclusion says that no verdict changes
  */
 export function tellVerdicts(telling: EditedTelling, isConcluded: boolean): void {
@@ -37,24 +36,27 @@ export function tellVerdicts(telling: EditedTelling, isConcluded: boolean): void
   const findings = [turned.find((one) => !isAboutProgress(one)), turned.find(isAboutProgress)];
   const worst = findWorst(telling);
   const cured = findCure(telling);
+  const lasting = findLastingFinding(telling);
   const standing = worst?.outcome === 'holds' ? undefined : worst;
-  for (const now of new Set([standing, ...findings])) {
+  for (const now of new Set([standing, lasting, ...findings])) {
     if (!now || isAuthored(matched, now)) continue;
-    if (now.outcome === 'holds' && draft.hasEvent(now.witness.at(-1) ?? -1)) continue;
-    if (now !== worst && draft.length >= MAX_STEPS - 1) continue;
+    if (now.outcome === 'holds' && (now === lasting || draft.hasEvent(now.witness.at(-1) ?? -1)))
+      continue;
+    if (now === lasting && isStatedByAuthor(telling, now)) continue;
+    if (now !== worst && now !== lasting && draft.length >= MAX_STEPS - 1) continue;
     if (now.headline !== undefined && !isAboutProgress(now)) tellEvidence(telling, now);
     // A difference cannot be told before the edit that causes it.
     const since = turned.includes(now) ? runs.edits[0]?.event : 0;
-    tellVerdict(
-      telling,
-      fitToStory(telling, now),
-      describeContrast(telling, now, isConcluded),
-      since,
-    );
+    tellVerdict(telling, now, describeContrast(telling, now, isConcluded), since);
   }
   const excused = verdicts.find(({ code }) => code === 'node-absent');
-  if (excused && !standing) draft.close({ text: describeExcuse(trace, excused) });
-  if (cured) draft.close({ text: describeCure(trace, cured, runs.yours) });
+  if (excused && !standing) draft.conclude(describeExcuse(trace, excused));
+  if (cured) draft.conclude(describeCure(trace, cured, runs.yours));
+}
+
+/** Returns the most severe violation, observation or stall that the unedited run has too. */
+export function findLastingFinding(telling: EditedTelling): TonedVerdict | undefined {
+  return telling.verdicts.find((now) => isNotable(now) && !hasTurned(telling, now));
 }
 
 /** Returns a verdict which says that the edits keep the run from making progress. */
@@ -107,14 +109,6 @@ function describeContrast(telling: EditedTelling, now: TonedVerdict, isConcluded
   if (!was || now.outcome === 'holds') return '';
   if (was.outcome !== now.outcome) return describeTurn(trace, now, was, runs.yours);
   return isConcluded ? '' : `the unedited run has this ${nameFinding(now)} too`;
-}
-
-/** A verdict on something that never happens comes last, and not at an unrelated event. */
-function fitToStory({ isLesson }: Telling, verdict: TonedVerdict): TonedVerdict {
-  const brief = isLesson ? omitValues(verdict, 0) : verdict;
-  return isAboutProgress(verdict) && verdict.outcome !== 'holds'
-    ? { ...brief, witness: [] }
-    : brief;
 }
 
 /** A run that stalls before a violation, or fails in another way, has not cured it. */

@@ -14,7 +14,7 @@ type Closing = Pick<LocatedBeat, 'text' | 'claim'>;
 export class StoryDraft {
   private readonly beats: LocatedBeat[] = [];
   private readonly closing: Closing[] = [];
-  private conclusion: string | null = null;
+  private readonly remarks: string[] = [];
   private showsRace = false;
 
   constructor(private readonly trace: Trace) {}
@@ -61,9 +61,9 @@ export class StoryDraft {
     this.closing.push(beat);
   }
 
-  /** Sets the remark about the whole run that follows the steps. */
+  /** Adds a remark about the whole run, which follows the steps. */
   conclude(sentence: string): void {
-    this.conclusion = sentence;
+    this.remarks.push(sentence);
   }
 
   /** Continues the sentence of a beat, even of an authored one. */
@@ -105,7 +105,7 @@ export class StoryDraft {
     if (this.trace.length === 0) return beats;
     const event = beats.at(-1)?.event ?? this.trace.length - 1;
     const ending = this.closing.map((beat) => ({ ...beat, event }));
-    if (this.conclusion !== null) ending.push({ event: WHOLE_RUN, text: this.conclusion });
+    if (this.remarks.length > 0) ending.push({ event: WHOLE_RUN, text: this.remarks.join(' ') });
     return [...beats, ...ending.map((beat) => ({ ...beat, isAboutClaim: true }))];
   }
 }

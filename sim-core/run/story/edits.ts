@@ -11,7 +11,7 @@ import type { Trace } from '../../trace/trace.ts';
 import { toBeat, toClause, type LocatedBeat, type Wording } from './beat.ts';
 import { describeRoute, describeEvent } from './event-sentences.ts';
 import { describeFaultEdit } from './fault-sentences.ts';
-import { isSameEvent } from './unchanged.ts';
+import { findSameEvent } from './unchanged.ts';
 import { findSend, nameEditedTimer, nameMessage } from '../../trace/words/messages.ts';
 
 export interface LocatedEdit {
@@ -38,14 +38,8 @@ export function locateEdits(
     return undefined;
   };
   // A fault of the scenario's own script is in both runs.
-  const isNew = (event: TraceEvent): boolean => {
-    if (unedited === null) return true;
-    let other = unedited.lastBefore(event.at);
-    for (; other >= 0 && unedited.at(other) === event.at; other--) {
-      if (isSameEvent(event, unedited.event(other))) return false;
-    }
-    return true;
-  };
+  const isNew = (event: TraceEvent): boolean =>
+    unedited === null || findSameEvent(unedited, event) === undefined;
   // Random faults would otherwise claim the event of another edit.
   const ordered = edits.toSorted((a, b) => Number(a.do === 'swarm') - Number(b.do === 'swarm'));
   const located = ordered.map((edit) => {

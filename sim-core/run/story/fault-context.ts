@@ -28,8 +28,7 @@ export function addFaultContext(
 ): void {
   const { trace } = runs;
   const offer = (event: number): void => {
-    if (event >= 0 && !isTold(trace, draft, event) && draft.length < MAX_STEPS)
-      draft.add(tellFault(runs, event));
+    if (event >= 0 && draft.length < MAX_STEPS) tellCausingFault(runs, draft, event);
   };
   for (const { event, isEdit } of draft.list()) {
     const span = SPANS.find(({ end }) => end === trace.kind(event));
@@ -50,6 +49,11 @@ export function addFaultContext(
       offer(event);
   const told = draft.list().filter(({ claim }) => claim === undefined);
   for (const beat of told) tellEnd(runs, draft, beat);
+}
+
+/** Tells a fault that has no step yet, even if the story is full. */
+export function tellCausingFault(runs: Comparison, draft: StoryDraft, event: number): void {
+  if (!isTold(runs.trace, draft, event)) draft.add(tellFault(runs, event));
 }
 
 /** Lists the last fault before each election and, with random faults, before every step. */

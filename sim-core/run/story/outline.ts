@@ -28,7 +28,7 @@ export function listOutline(trace: Trace): number[] {
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
     const type = trace.type(event);
-    if (isFault(trace, event)) add(event, kind, 0);
+    if (isScenarioFault(trace, event)) add(event, kind, 0);
     if (kind === 'deliver' && !transport.includes(type)) add(event, type, MESSAGE_COST);
   }
   const milestones = listMilestones(trace).filter(({ event }) => !isLeftOpen(event));
@@ -43,7 +43,7 @@ export function listOutline(trace: Trace): number[] {
 }
 
 /** Leaves out the initial settings, and the effects of other faults. */
-function isFault(trace: Trace, event: number): boolean {
+export function isScenarioFault(trace: Trace, event: number): boolean {
   const kind = trace.kind(event);
   if (kind === 'lose' || kind === 'duplicate') return ['loss', ''].includes(trace.why(event));
   if (kind === 'weather') return String(getFields(trace.event(event).data)['rules']) !== '';

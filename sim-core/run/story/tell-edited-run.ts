@@ -1,6 +1,7 @@
 /** The story of an edited run: the edits, what they change and why, and what is still true. */
 import { matchBeats, trustUnchangedBeats } from './authored.ts';
 import { addClause } from './beat.ts';
+import { countCauses, tellCauses } from './causes.ts';
 import {
   findStall,
   hasSameVerdicts,
@@ -12,7 +13,12 @@ import { compareRuns, type Comparison } from './comparison.ts';
 import { findAbsence, listConsequences } from './consequences.ts';
 import { MAX_STEPS } from './draft.ts';
 import { tellEdit } from './edits.ts';
-import { addFaultContext, listPrecedingFaults, tellNewExit } from './fault-context.ts';
+import {
+  addFaultContext,
+  listPrecedingFaults,
+  tellCausingFault,
+  tellNewExit,
+} from './fault-context.ts';
 import {
   describeDuplicate,
   describeFormerFate,
@@ -24,15 +30,17 @@ import { findWorst, tellWitness, type Telling } from './telling.ts';
 import { hasOnlyIdleFaults } from './unchanged.ts';
 import { rankVerdicts } from './verdicts.ts';
 
-/** Leaves room for an absence and the verdicts. */
+/** Leaves room for the verdicts. */
 const MAX_CHANGE_STEPS = MAX_STEPS - 3;
+/** The changes get this many steps, however many the causes need. */
+const MIN_CHANGE_STEPS = 3;
 
 export function tellEditedRun(source: Telling): void {
   const { scenario, spec, story, run, trace, draft, isLesson } = source;
   const unedited = source.runUnedited();
   const runs = compareRuns(source, unedited.trace);
   const former = rankVerdicts(unedited, scenario.lesson, spec.variant);
-  const matched = matchBeats(story, run, trustUnchangedBeats(scenario, story, run, unedited));
+  const matched = matchBeats(story, run, trustUnchangedBeats(source, story, unedited));
   const telling = { ...source, runs, former, matched };
 
   for (const edit of runs.edits) {
@@ -41,11 +49,9 @@ export function tellEditedRun(source: Telling): void {
   }
   const hasChanges = tellChanges(telling);
   const isConcluded = !hasChanges && hasSameVerdicts(telling);
+  const faults = tellCauses(telling);
   tellVerdicts(telling, isConcluded);
-  for (const { told, place } of matched) {
-    if (told && draft.length < MAX_STEPS) draft.add(told);
-    else draft.omit(place);
-  }
+  for (const fault of faults) tellCausingFault(runs, draft, fault);
   const worst = findWorst(telling);
   // Nobody has explained a protocol's violation, so its witness has to.
   if (!isLesson) tellWitness(telling, worst);
@@ -82,9 +88,10 @@ function tellChanges(telling: EditedTelling): boolean {
       return event.type !== 'executed' || !violations[0]?.witness.includes(event.index);
     })
     .map(({ beat }) => beat);
+  const limit = Math.max(draft.length + MIN_CHANGE_STEPS, MAX_CHANGE_STEPS - countCauses(telling));
   if (first) draft.add(first);
   for (const beat of [exit, ...messages, ...others, ...retries]) {
-    if (!beat || draft.length >= MAX_CHANGE_STEPS) continue;
+    if (!beat || draft.length >= limit) continue;
     if (!draft.hasEvent(beat.event) && !draft.hasText(beat.text)) draft.add(beat);
   }
   // A missing belief only shows which message mattered.
@@ -94,7 +101,7 @@ function tellChanges(telling: EditedTelling): boolean {
   const isMissing = absence !== null && !isDetail;
   // A verdict that has a sentence of its own says what is missing.
   const stall = findStall(telling);
-  if (isMissing && (!stall || stall.headline !== undefined)) draft.close({ text: absence.text });
+  if (isMissing && (!stall || stall.headline !== undefined)) draft.conclude(absence.text);
   return consequences.length > 0 || isMissing || exit !== null;
 }
 

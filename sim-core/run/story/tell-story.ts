@@ -12,7 +12,14 @@ import { tellSteps } from './counterexample.ts';
 import { StoryDraft } from './draft.ts';
 import { tellEditedRun } from './tell-edited-run.ts';
 import { tellLiveRun } from './tell-live-run.ts';
-import { fillOutline, findWorst, isAuthored, tellVerdict, tellWitness } from './telling.ts';
+import {
+  fillOutline,
+  findWorst,
+  isAuthored,
+  isStatedByAuthor,
+  tellVerdict,
+  tellWitness,
+} from './telling.ts';
 import type { StorySource, Telling } from './telling.ts';
 import { rankVerdicts } from './verdicts.ts';
 import { joinLines } from '../../trace/words/values.ts';
@@ -40,7 +47,7 @@ function tellRun(telling: Telling): LocatedBeat[] {
 
 function tellUneditedRun(telling: Telling): void {
   const { story, run, draft, isLesson } = telling;
-  const matched = matchBeats(story, run, () => true);
+  const matched = matchBeats(story, run, () => 'text');
   for (const { told } of matched) if (told) draft.add(told);
   const isSparse = draft.length < 2;
   const worst = findWorst(telling);
@@ -48,7 +55,8 @@ function tellUneditedRun(telling: Telling): void {
   const end = worst?.witness.at(-1);
   const rival = end === undefined ? undefined : draft.findInHandler(end);
   const isStated = rival?.authored !== undefined || (end === undefined && !isSparse);
-  if (worst && !isStated && !isAuthored(matched, worst)) tellVerdict(telling, worst);
+  if (worst && !isStated && !isAuthored(matched, worst) && !isStatedByAuthor(telling, worst))
+    tellVerdict(telling, worst);
   for (const { place, told } of matched) {
     if (!told) draft.offerEvent({ ...place, event: draft.preferResult(place.event) });
   }

@@ -1,4 +1,5 @@
 /** The parts that the stories of edited and unedited runs share: verdicts, witnesses, outlines. */
+import type { Claim } from '../../checkers/claims/claim.ts';
 import type { Intervention } from '../../kernel/schedule/interventions.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
@@ -16,10 +17,12 @@ import { isNotable, labelVerdict, omitValues, stateVerdict } from './verdicts.ts
 import type { TonedVerdict } from './verdicts.ts';
 import { isLiveSpec } from '../../lesson/live.ts';
 import { findMarkedEvent } from './marked-event.ts';
+import { describeSoFar, isAboutTheEnd } from './verdict-moment.ts';
 
 export interface StorySource {
   readonly scenario: Scenario;
   readonly spec: RunSpec;
+  readonly claims: readonly Claim[];
   /** The interventions that applied. */
   readonly edits: readonly Intervention[];
   readonly run: WatchedRun;
@@ -52,14 +55,24 @@ export function isAuthored(matched: readonly MatchedBeat[], { claim }: TonedVerd
   return matched.some((beat) => beat.told !== null && beat.claim === claim);
 }
 
+/** True if an author's sentence tells the step at which the verdict would stand. */
+export function isStatedByAuthor(
+  { trace, claims, draft }: Telling,
+  verdict: TonedVerdict,
+): boolean {
+  const event = isAboutTheEnd(trace, claims, verdict) ? trace.length - 1 : verdict.witness.at(-1);
+  return event !== undefined && draft.findInHandler(event)?.authored !== undefined;
+}
+
 /**
- * States a verdict in a step of its own, at the end of its witness. A verdict without a witness, or
- * with one that ends before the edit that changed the verdict, closes the story instead.
+ * States a verdict in a step of its own: at the end of its witness, or at the end of the run if
+ * only that shows it. If the witness ends before the edit that changed the verdict, the verdict
+ * closes the story instead.
  */
 export function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast = '', since = 0) {
-  const { trace, draft, isLesson } = telling;
+  const { trace, draft, isLesson, claims } = telling;
+  const { claim } = verdict;
   const event = findMarkedEvent(trace, verdict);
-  const text = stateVerdict(trace, isLesson ? omitValues(verdict) : verdict, contrast);
   // A lesson's checker says what happens at the event, but a protocol's only lists values. The
   // witness of an event that never happens is wherever the run ends.
   const isArbitrary = verdict.kind === 'eventually' && verdict.outcome !== 'holds';
@@ -68,34 +81,42 @@ export function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast = 
   // An edited story has no step for an event that is only evidence.
   const isPlain = telling.edits.length === 0 || !isLesson || isLiveSpec(telling.spec);
   if (event >= 0 && isPlain && (needsEvent || isCall)) draft.offerEvent({ event }, MAX_STEPS - 1);
-  if (event < since) return draft.close({ text, claim: verdict.claim });
-  const wording =
-    verdict.outcome === 'violated' || isArbitrary ? null : describeEvent(trace, event);
+  const openEnd = isCall ? findOpenEnd(trace, event) : undefined;
+  const end = openEnd ?? (isAboutTheEnd(trace, claims, verdict) ? trace.length - 1 : undefined);
+  const isLate = end !== undefined || event < since;
+  const told = isLate ? verdict : { ...verdict, sentence: describeSoFar(trace, claims, verdict) };
+  const text = stateVerdict(
+    trace,
+    isLesson ? omitValues(told, isPlain ? undefined : 0) : told,
+    contrast,
+  );
+  const place = end ?? event;
+  if (place < since) return draft.close({ text, claim });
+  const wording = verdict.outcome === 'holds' ? describeEvent(trace, event) : null;
   const label = wording ? toLabel(wording.label) : labelVerdict(trace, verdict);
-  const place = isCall ? findOpenEnd(trace, event) : event;
-  draft.add({ event: place, text, label, isAboutClaim: true, claim: verdict.claim });
+  draft.add({ event: place, text, label, isAboutClaim: true, claim });
 }
 
 /** Only the end of the run shows that a call never returns. */
-function findOpenEnd(trace: Trace, begin: number): number {
+function findOpenEnd(trace: Trace, begin: number): number | undefined {
   const { node, part, n } = trace.event(begin);
   for (let index = trace.length - 1; index > begin; index--) {
     const end = trace.event(index);
     if (!isLeftOpen(end)) break;
     if (end.node === node && end.part === part && end.n === n) return index;
   }
-  return begin;
+  return undefined;
 }
 
 /** A protocol's step shows the changes of state, because those are what its claims read. */
-export function tellWitness(telling: Telling, verdict?: TonedVerdict): void {
+export function tellWitness(telling: Telling, verdict?: TonedVerdict, limit = MAX_STEPS): void {
   const { trace, draft, isLesson } = telling;
   const witness = verdict?.witness ?? [];
   if (isLesson) {
-    for (const event of witness.slice(-WITNESS_STEPS).reverse()) draft.offerEvent({ event });
+    for (const event of witness.slice(-WITNESS_STEPS).reverse()) draft.offerEvent({ event }, limit);
   } else if (witness.length > 0) {
     for (const { sentence, event } of describeWitnessSteps(trace, witness).reverse()) {
-      draft.offer(tellStep(trace, event, sentence));
+      draft.offer(tellStep(trace, event, sentence), limit);
     }
   }
 }

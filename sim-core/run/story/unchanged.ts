@@ -6,6 +6,7 @@ import { lightCone } from '../../trace/causality.ts';
 import { isInTransit, isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import type { Trace } from '../../trace/trace.ts';
+import { findSend } from '../../trace/words/messages.ts';
 import { continuesHandler, findTrigger } from './beat.ts';
 
 const FIELDS = [
@@ -15,6 +16,14 @@ const FIELDS = [
 
 export function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
   return FIELDS.every((field) => a[field] === b[field]);
+}
+
+/** Finds the event of another run in this one. */
+export function findSameEvent(trace: Trace, event: TraceEvent): number | undefined {
+  for (let own = trace.lastBefore(event.at); own >= 0 && trace.at(own) === event.at; own--) {
+    if (isSameEvent(event, trace.event(own))) return own;
+  }
+  return undefined;
 }
 
 /** Faults that change no node's state, and have an effect only through a message or a write. */
@@ -86,6 +95,23 @@ export function createUnchangedTest(trace: Trace, unedited: Trace) {
     while (hasSameFate(one)) if (!continuesHandler(trace, ++one)) return true;
     return false;
   };
+}
+
+/** Counts the events with which both runs start. */
+export function countSharedEvents(trace: Trace, unedited: Trace): number {
+  const length = Math.min(trace.length, unedited.length);
+  let shared = 0;
+  while (shared < length && isSameEvent(trace.event(shared), unedited.event(shared))) shared++;
+  return shared;
+}
+
+/** Returns the event by which every message that is in flight at this time has arrived or is lost. */
+export function findLastArrival(trace: Trace, event: number): number {
+  for (let one = trace.length - 1; one > event; one--) {
+    const isArrival = trace.kind(one) === 'deliver' || trace.kind(one) === 'lose';
+    if (isArrival && trace.at(findSend(trace, one)) <= trace.at(event)) return one;
+  }
+  return event;
 }
 
 function isSignificant(trace: Trace, event: number): boolean {
