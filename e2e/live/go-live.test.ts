@@ -38,3 +38,23 @@ test('a question comes before the live screen, and its answer leads there', asyn
   await goLive(page).click();
   await expect(button(page, 'Verdict: No violation so far')).toBeVisible();
 });
+
+test('a stuck run says so in its caption and its header, until it is repaired', async ({
+  page,
+}) => {
+  const fault = { type: 'partition', wall: { type: 'isolate', node: 'FlowDB' } };
+  const spec = {
+    scenario: 'queries/ask-the-database',
+    variant: 'look-for-the-table',
+    seed: 1,
+    parameters: {},
+    interventions: [{ do: 'fault', at: 93_000, fault }],
+    ends: 20_000_000,
+    open: true,
+  };
+  await open(page, writeLink({ spec, view: { screen: 'live' } }));
+  await expect(caption(page)).toContainText('are stuck. A partition holds');
+  await expect(button(page, 'Verdict: 2 calls are stuck')).toBeVisible();
+  await press(page, 'Next: heal the partition');
+  await expect(button(page, 'Verdict: No violation so far')).toBeVisible();
+});

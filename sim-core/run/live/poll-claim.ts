@@ -46,7 +46,10 @@ export function pollClaim(claim: Claim, findsRepeats: boolean): PolledClaim {
   return {
     recorder: { ...monitors.recorder, event },
     judge,
-    judgeEnd: (run) => (isEarly || historyModel ? [] : monitors.verdicts(run)),
+    judgeEnd(run) {
+      const mayDeadlock = claim.predicate?.when === 'at rest' && run.isAtRest;
+      return (isEarly || historyModel) && !mayDeadlock ? [] : monitors.verdicts(run);
+    },
     listBreaches(run) {
       if (!isEarly || (historyModel && !hasNewResult)) return [];
       hasNewResult = false;

@@ -13,6 +13,7 @@ import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { isLeftOpen } from '../../../../sim-core/trace/event.ts';
 import { openTrace } from '../../../../sim-core/trace/trace.ts';
 import { LASTING, STATEMENTS } from './lesson-statements.ts';
+import { OUTCOME_STATEMENTS } from './outcome-statements.ts';
 import { unwrap } from './play.ts';
 import { flattenEvents, RunPast, type Statement } from './run-past.ts';
 
@@ -47,8 +48,8 @@ export function auditCaptions(scenario: Scenario, player: LivePlayer): Audit {
   let checked = 0;
   const check = (caption: Caption, at: number, statements: readonly Statement[]): void => {
     // The stories' own tests check the author's sentences.
-    if (caption.isBeat || caption.isOutcome || caption.kind === 'finding') return;
-    for (const [pattern, isTrue] of statements) {
+    if (caption.isBeat || (caption.kind === 'finding' && !caption.isOutcome)) return;
+    for (const [pattern, isTrue] of caption.isOutcome ? OUTCOME_STATEMENTS : statements) {
       const words = pattern.exec(join(caption))?.slice(1);
       if (words) checked++;
       if (words && !isTrue(new RunPast(trace, events, at), words))

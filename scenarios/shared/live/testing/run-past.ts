@@ -31,6 +31,10 @@ export class RunPast {
     readonly at: number,
   ) {}
 
+  get routine(): readonly string[] {
+    return this.trace.data.guide?.steps?.routine ?? [];
+  }
+
   all(kind: string, filter: Filter = {}): FlatEvent[] {
     const fields = Object.entries(filter);
     return this.events.filter((one) => {

@@ -133,12 +133,21 @@ export class Captioner implements Telling {
 
   /** Returns the narration of the run if it is finished now. It tells every violation. */
   finish(result: RunResult, instant: Instant): Narration {
-    const { intro, history, current: shown, stall } = this.log.read(instant.now);
-    const last = this.tellEnd(result, shown, instant).map((draft, n) => {
-      return toCaption(this.script?.reword(draft) ?? draft, this.log.nextId + n, instant.now);
+    const { script, log, guide } = this;
+    const { intro, history, current: shown, stall: waiting } = log.read(instant.now);
+    const drafts = this.tellViolations(result);
+    const clean = drafts.length === 0 && script?.tellCleanEnd(result.verdicts, instant);
+    if (drafts.length === 0) drafts.push(clean ? clean.draft : tellCleanEnd(result, guide, shown));
+    const last = drafts.map((draft, n) => {
+      return toCaption(script?.reword(draft) ?? draft, log.nextId + n, instant.now);
     });
-    const current = last.at(-1) ?? null;
-    return { intro, history: [...history, ...last], current, ...(stall && { stall }) };
+    const stall = clean ? clean.stall : waiting;
+    return {
+      intro,
+      history: [...history, ...last],
+      current: last.at(-1) ?? null,
+      ...(stall && { stall }),
+    };
   }
 
   private tellInstant(breaches: readonly Verdict[]): void {
@@ -300,20 +309,18 @@ export class Captioner implements Telling {
   }
 
   /**
-   * Returns the violations that only the end decides, and then the last caption. It changes
-   * nothing, because the run can be opened again.
+   * Tells the violations of a finished run that no caption has told, and the main one last. It
+   * changes nothing, because the run can be opened again.
    */
-  private tellEnd(result: RunResult, shown: Caption | null, instant: Instant): Draft[] {
+  private tellViolations(result: RunResult): Draft[] {
     const { prepared, guide, violation } = this;
     const found = result.verdicts
       .flatMap((verdict) => tellVerdict(verdict, prepared, guide) ?? [])
       .filter(({ tone }) => tone === 'violated');
     const [first] = found;
-    const { script } = this;
-    if (!first)
-      return [script?.tellCleanEnd(result.verdicts, instant) ?? tellCleanEnd(result, guide, shown)];
+    if (!first) return [];
     const told = found.find(({ claim }) => claim === violation?.claim);
-    const isKept = violation && told && !script;
+    const isKept = violation && told && !this.script;
     const { mark: _, ...draft } = isKept ? violation : this.explainEnd(told ?? first, result);
     const untold = found
       .filter((one) => one !== (told ?? first) && !this.breached.has(one.claim ?? ''))

@@ -61,5 +61,5 @@ export interface ScriptNarrator extends Narrator {
   /** Fits any caption to the screen. */
   reword<Words extends CaptionText>(words: Words): Words;
   explainEnd(draft: Draft, verdict: Verdict): Draft;
-  tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): Draft;
+  tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): TimedOutcome;
 }

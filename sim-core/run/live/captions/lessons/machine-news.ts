@@ -12,7 +12,7 @@ import { formatWords } from '../../../../trace/words/values.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { readCommand } from '../calls.ts';
 import type { Draft } from '../narrator.ts';
-import { nameNode } from '../node-words.ts';
+import { nameNode, nameNodes } from '../node-words.ts';
 import { findTrigger, nameTimer, quoteMessage, tellSend } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
 import { WEIGHTS, type News } from './news.ts';
@@ -76,6 +76,16 @@ export class MachineNews {
     const text = from === to ? `is still in ${to}` : `went from ${from} to ${to}`;
     const reason = [this.describeCause(trigger), this.describeEffect(event, from !== to)];
     return toNews(`${from} ${to}`, text, reason.join(' ').trim());
+  }
+
+  /** "S1 and S3 are in the state follower." */
+  describeStates(): string[] {
+    const running = [...this.earlier.keys()].filter((node) => {
+      return this.telling.scene.getStatus(node) !== 'down' && this.readStates(node)[1] !== '';
+    });
+    return [...Map.groupBy(running, (node) => this.readStates(node)[1])].map(([state, nodes]) => {
+      return `${nameNodes(nodes)} ${nodes.length > 1 ? 'are' : 'is'} in the state ${state}.`;
+    });
   }
 
   endInstant(): void {

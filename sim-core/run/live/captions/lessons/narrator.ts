@@ -88,8 +88,8 @@ class LessonNarrator implements ScriptNarrator {
     const options: CommentedOptions = prepared.cluster.live ?? {};
     this.commentator = options.comment?.();
     this.readingTime = SECONDS.reading * settings.pace;
-    const { script, commentator } = this;
-    this.outcomes = new Outcomes({ prepared, settings, commentator, script }, telling);
+    const { script, commentator, machines } = this;
+    this.outcomes = new Outcomes({ prepared, settings, commentator, script, machines }, telling);
   }
 
   get isFollowed(): boolean {
@@ -215,13 +215,10 @@ class LessonNarrator implements ScriptNarrator {
     };
   }
 
-  tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): Draft {
+  tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): TimedOutcome {
     const end = summariseVerdicts(verdicts, this.prepared, this.script, this.telling);
-    return this.outcomes.tellEnd(
-      end,
-      verdicts.some(({ outcome }) => outcome === 'unknown'),
-      instant,
-    );
+    const isUndecided = verdicts.some(({ outcome }) => outcome === 'unknown');
+    return this.outcomes.tellEnd(end, end.kind === 'finding' || isUndecided, instant);
   }
 
   private sortComment(draft: Draft): OtherNews {

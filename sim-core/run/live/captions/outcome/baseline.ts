@@ -1,7 +1,7 @@
 /** The run without the user's edits. It shows what they have cost, and what they have not caused. */
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { Lesson } from '../../../../lesson/lesson.ts';
-import { isLeftOpen } from '../../../../trace/event.ts';
+import { isLeftOpen, type TraceEvent } from '../../../../trace/event.ts';
 import type { Guide } from '../../../../trace/guide.ts';
 import type { WatchedRun } from '../../../story/beat.ts';
 import type { Call } from '../narrator.ts';
@@ -11,6 +11,8 @@ export interface Baseline {
   readonly succeeded: number;
   /** True if the same call begins at the same time there, and never ends. */
   isLeftOpen(call: Call): boolean;
+  /** True if the receiver of such a message writes back there. */
+  isAnswered(send: TraceEvent): boolean;
   /** True if the claim is violated there in the same way. */
   isShared(verdict: Verdict): boolean;
   /** False for an event that is only worth watching for, whose absence is no fault. */
@@ -21,13 +23,19 @@ export interface Baseline {
 export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guide): Baseline {
   const begins = new Map<string, number>();
   const open = new Set<string>();
+  /** By link: the type of its latest message. */
+  const latest = new Map<string, string>();
+  const answered = new Set<string>();
   let succeeded = 0;
   for (let index = 0; run && index < run.trace.length; index++) {
     const kind = run.trace.kind(index);
-    if (kind !== 'begin' && kind !== 'end') continue;
+    if (kind !== 'begin' && kind !== 'end' && kind !== 'send') continue;
     const event = run.trace.event(index);
-    const { node, n, at, type, why } = event;
-    if (kind === 'begin') begins.set(`${node} ${n}`, at);
+    const { node, peer, n, at, type, why } = event;
+    if (kind === 'send') {
+      answered.add(`${peer} ${node} ${latest.get(`${peer} ${node}`)}`);
+      latest.set(`${node} ${peer}`, type);
+    } else if (kind === 'begin') begins.set(`${node} ${n}`, at);
     else if (isLeftOpen(event)) open.add(`${node} ${type} ${begins.get(`${node} ${n}`)}`);
     else if (why === 'ok' && !guide.steps?.routine?.includes(type)) succeeded++;
   }
@@ -35,6 +43,7 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
   return {
     succeeded,
     isLeftOpen: ({ node, name, begin }) => open.has(`${node} ${name} ${begin.at}`),
+    isAnswered: ({ node, peer, type }) => answered.has(`${node} ${peer} ${type}`),
     isShared: (verdict) => findOwn(verdict)?.sentence === verdict.sentence,
     isRequired: ({ claim }) => lesson.variants.some(({ expect }) => expect[claim]?.is === 'holds'),
   };

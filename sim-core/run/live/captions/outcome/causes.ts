@@ -16,9 +16,9 @@ export interface Statement {
   readonly events: readonly number[];
 }
 
-export interface Obstacle extends Statement {
-  /** True if the message is the node's own, or is meant for it. */
-  readonly isDirect: boolean;
+interface Obstacle extends Statement {
+  /** True if the node has no other request that may still be answered, as a quorum's may. */
+  readonly isTotal: boolean;
 }
 
 /** The search for an obstacle follows requests through this many nodes. */
@@ -40,20 +40,31 @@ export function findObstacle(
   fates.sort((a, b) => isOwn(a) - isOwn(b) || a.cause - b.cause);
   const reached = new Set([start]);
   for (const node of reached) {
-    const isDirect = node === start;
+    const unanswered = ledger.stops.listUnanswered(node).filter(({ index }) => index > since);
+    const isLost = ({ peer }: TraceEvent) =>
+      !telling.scene.canReach(node, peer) ||
+      fates.some((one) => [one.node, one.peer].includes(peer));
+    const isTotal = node === start && unanswered.every(isLost);
     const fate = fates.findLast((one) => one.node === node || one.peer === node);
-    if (fate) return { ...describeStop(fate, ledger, telling), isDirect };
-    for (const send of ledger.stops.listUnanswered(node).filter(({ index }) => index > since)) {
+    if (fate) return { ...describeStop(fate, ledger, telling), isTotal };
+    for (const send of unanswered) {
       const silence = describeSilence(send, ledger, telling);
-      if (silence) return { ...silence, isDirect };
+      if (silence) return { ...silence, isTotal };
       if (reached.size < MAX_HOPS) reached.add(send.peer);
     }
   }
   return null;
 }
 
+/** Returns the oldest message that a fault has stopped for good, or still stops. */
+export function findFirstStop(ledger: Ledger, telling: Telling): Statement[] {
+  const stop = ledger.stops.all.find(({ first }) => first.why !== 'loss');
+  const hasFault = hasOutage(ledger, telling.scene) || ledger.dropped.length > 0;
+  return stop && hasFault ? [describeStop(stop.first, ledger, telling)] : [];
+}
+
 /** @param fate the event that stopped the message */
-export function describeStop(fate: TraceEvent, ledger: Ledger, telling: Telling): Statement {
+function describeStop(fate: TraceEvent, ledger: Ledger, telling: Telling): Statement {
   const { kind, why, node, peer, cause, index } = fate;
   const { scene } = telling;
   const own = nameMessage(peer, cause, telling);
@@ -109,6 +120,7 @@ export function listFaults(
       ? [{ text: `You dropped ${dropped.length} messages.`, events: [] }]
       : drops.map((one) => describeStop(one, ledger, telling))),
     ...describeNodes(select(crashes.values(), 'up'), () => 'crashed and restarted'),
+    ...describeNodes(select(pauses.values(), 'up'), (_, past) => `${past} paused for a time`),
     ...(healed && partitions.length === 0 ? [describePartition(healed, scene, true)] : []),
   ];
 }
@@ -157,10 +169,13 @@ function nameMessage(sender: NodeId, send: number, telling: Telling): string {
   return name.startsWith(`“${sender}’s `) ? name : `${nameNode(sender)}’s ${name}`;
 }
 
-function describeNodes(faults: readonly TraceEvent[], say: (verb: string) => string): Statement[] {
+function describeNodes(
+  faults: readonly TraceEvent[],
+  say: (present: string, past: string) => string,
+): Statement[] {
   if (faults.length === 0) return [];
   const names = nameNodes(faults.map(({ node }) => node));
-  const text = `${names} ${say(faults.length > 1 ? 'are' : 'is')}.`;
+  const text = `${names} ${faults.length > 1 ? say('are', 'were') : say('is', 'was')}.`;
   return [{ text, events: faults.map(({ index }) => index) }];
 }
 

@@ -25,10 +25,15 @@ const SECONDS = {
   silence: 3,
 } as const;
 
-export interface OutcomeSources {
+/** An action's caption has its own microsecond, and the next. */
+const ACTION_TIME = 2;
+const STALLED = { kind: 'finding', tone: 'observed' } as const;
+
+interface OutcomeSources {
   readonly prepared: PreparedRun;
   readonly settings: LiveSettings;
   readonly commentator: Commentator | undefined;
+  readonly machines: { describeStates(): readonly string[] };
   readonly script: {
     /** True while the story has more to tell. */
     readonly isUnfolding: boolean;
@@ -81,41 +86,32 @@ export class Outcomes {
   /** Returns the outcome if it stands now, or becomes due before the run's next instant. */
   plan(instant: Instant): TimedOutcome | null {
     const { now, next, isAtRest } = instant;
-    const { scriptEnds = Infinity } = this.sources.settings;
-    const stands = this.isStanding;
-    const ends = scriptEnds > now || this.isLastInstant(instant) ? scriptEnds : Infinity;
-    const due = stands ? now : Math.min(ends, Math.max(now, this.findDueTime(instant)));
-    for (const at of due < ends && !stands ? [due, ends] : [due]) {
-      if (at >= next && at > now) return null;
-      const isOver = this.isOver(at);
-      if (!stands && !isAtRest && !isOver && this.sources.script.isUnfolding) continue;
+    if (this.isStanding) return this.toTimed(this.summarise(instant, now), now);
+    for (const at of this.listDueTimes(instant).filter((time) => time < next)) {
+      const hasSettled = isAtRest || this.isOver(at);
+      if (!hasSettled && this.sources.script.isUnfolding) continue;
       const summary = this.summarise(instant, at);
-      const hasSettled = isAtRest || isOver;
-      const isNeeded = summary.isPlain
-        ? hasSettled && this.needsResult(summary)
-        : !this.isTold(summary);
-      if (stands || isNeeded) return this.toTimed(summary, at);
+      if (summary.isPlain ? hasSettled && this.needsResult(summary) : !this.isTold(summary))
+        return this.toTimed(summary, at);
       if (at === now) this.askedAt = now;
     }
     return null;
   }
 
-  /** Adds the outcome to the last caption of a run that has no violation, unless all went well. */
-  tellEnd(end: Draft, isUndecided: boolean, instant: Instant): Draft {
-    const summary = this.summarise({ ...instant, judge: () => [] }, instant.now);
-    const { text, reason, stall, events = [], isPlain } = summary;
-    if (isPlain) return end;
-    // An observation and an undecided claim stay the reason.
-    if (end.kind === 'finding' || isUndecided)
-      return stall ? { ...end, text: `Finished, with no violation. ${text}`, events } : end;
-    return {
-      kind: stall ? 'finding' : 'result',
-      ...(stall && { tone: 'observed' }),
-      text: `Finished, with no violation. ${text}`,
-      reason,
-      events,
-      isOutcome: true,
-    };
+  /**
+   * Adds the outcome to the last caption of a run without a violation, unless all went well.
+   * @param keepsReason true if that caption names an observation or an undecided claim
+   */
+  tellEnd(end: Draft, keepsReason: boolean, instant: Instant): TimedOutcome {
+    const { now: at } = instant;
+    const summary = this.summarise({ ...instant, judge: () => [] }, at);
+    const { stall, events = [] } = summary;
+    if (summary.isPlain || (keepsReason && !stall)) return { at, draft: end };
+    const told = { ...end, text: `Finished, with no violation. ${summary.text}`, events };
+    const draft: Draft = keepsReason
+      ? told
+      : { ...told, reason: summary.reason, isOutcome: true, ...(stall && STALLED) };
+    return { at, draft, ...(stall && { stall }) };
   }
 
   /** A protocol that never rests has no script to wait for. */
@@ -123,16 +119,14 @@ export class Outcomes {
     return at >= (this.sources.settings.scriptEnds ?? 0);
   }
 
-  private isLastInstant({ now }: Instant): boolean {
-    const { scriptEnds, isBusyAtEnd } = this.sources.settings;
-    return now === scriptEnds && isBusyAtEnd === true;
-  }
-
-  private findDueTime({ now, isAtRest }: Instant): Micros {
-    const { pace } = this.sources.settings;
-    // An action has the microsecond after it too.
-    if (isAtRest) return now + 2 + Math.ceil(SECONDS.rest * pace);
-    return Math.max(this.newsAt + SECONDS.silence * pace, this.askedAt + pace);
+  private listDueTimes({ now, isAtRest }: Instant): Micros[] {
+    const { pace, scriptEnds = -1, isBusyAtEnd } = this.sources.settings;
+    const silent = Math.max(now, this.newsAt + SECONDS.silence * pace, this.askedAt + pace);
+    const due = isAtRest ? now + ACTION_TIME + Math.ceil(SECONDS.rest * pace) : silent;
+    // A lesson that comes to rest ends with its last event, which has its own caption.
+    const isAhead = scriptEnds > now || (scriptEnds === now && isBusyAtEnd);
+    const isFree = this.latest?.kind !== 'action' || scriptEnds >= this.newsAt + ACTION_TIME;
+    return [due, ...(isAhead && isFree ? [scriptEnds] : [])].sort((a, b) => a - b);
   }
 
   /** The effect of a command, and the last sentence of a story, are outcomes themselves. */
@@ -152,22 +146,16 @@ export class Outcomes {
   }
 
   private summarise({ isAtRest, judge }: Instant, now: Micros): Summary {
-    const { prepared, settings, commentator, script } = this.sources;
+    const { prepared, settings, commentator, script, machines } = this.sources;
     const own = commentator?.summarise(this.telling.scene);
-    if (own)
-      return {
-        ...own,
-        text: startSentence(own.text),
-        isPlain: !own.stall && this.findings.size === 0,
-      };
+    const isPlain = !own?.stall && this.findings.size === 0;
+    if (own) return { ...own, text: startSentence(own.text), isPlain };
     const { lesson } = prepared.scenario;
-    const variant = lesson.variants.find(({ id }) => id === prepared.spec.variant) ?? {
-      expect: {},
-    };
+    const { expect = {} } = lesson.variants.find(({ id }) => id === prepared.spec.variant) ?? {};
     const isOver = this.isOver(now);
     const { isLiteral } = this.telling.guide.words ?? {};
     const verdicts = (isAtRest || isOver ? judge() : []).map((verdict) => {
-      return { ...verdict, tone: getTone(verdict, lesson, variant, isLiteral) };
+      return { ...verdict, tone: getTone(verdict, lesson, { expect }, isLiteral) };
     });
     const state = {
       now,
@@ -177,14 +165,15 @@ export class Outcomes {
       verdicts: verdicts.filter(({ claim }) => !this.findings.has(claim)),
       told: [...this.findings.values()],
       baseline: (this.baseline ??= readBaseline(script.unedited, lesson, this.telling.guide)),
+      describeMachines: () => machines.describeStates(),
       // The author's sentence may say what never happens.
       findStoryLine: (one: Verdict) => (isAtRest ? script.findLastLine(one)?.text : undefined),
     };
     return summarise(state, this.ledger, this.telling);
   }
 
-  private toTimed({ text, reason, events, stall }: Summary, at: Micros): TimedOutcome {
-    const findings = [...this.findings];
+  private toTimed({ text, reason, events, stall, isPlain }: Summary, at: Micros): TimedOutcome {
+    const findings = isPlain ? [] : [...this.findings];
     const [claim, finding] =
       findings.findLast(([, one]) => one.isViolation) ?? findings.at(-1) ?? [];
     const tone = finding?.isViolation ? 'violated' : stall ? 'observed' : finding?.tone;

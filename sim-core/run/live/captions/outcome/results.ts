@@ -27,11 +27,11 @@ const MAX_RESULTS = 3;
 
 /** Words a claim that would be violated if the run ended now. */
 export function describeUnmet(verdict: Verdict, isAtRest: boolean, { guide }: Telling): Statement {
-  const { kind, sentence, witness, headline, subjects } = verdict;
-  // A protocol's own sentence would speak of the end of the run.
-  const isGenerated = guide.words?.isLiteral && (headline !== undefined || !subjects?.length);
+  const { kind, sentence, witness, headline, code } = verdict;
+  if (code === 'deadlock') return { text: 'The run is deadlocked.', events: witness };
   const own = isAtRest ? sentence : `So far, ${toClause(sentence)}.`;
-  const text = isGenerated ? `“${nameClaim(verdict, guide)}” is false so far.` : own;
+  // A generated sentence would speak of the end of the run.
+  const text = headline === undefined ? own : `“${nameClaim(verdict, guide)}” is false so far.`;
   // The witness of a missing event is only the run's last event.
   return { text, events: kind === 'eventually' ? [] : witness };
 }
@@ -41,7 +41,7 @@ export function listLosses(ledger: Ledger, telling: Telling): Statement[] {
   const failed = [...ledger.results.values()].filter(({ end }) => end?.why !== 'ok');
   const overflows = [...ledger.overflows.values()].map(({ count: drops, last }) => {
     const { to = '' } = getFields(last.data);
-    const messages = `${count(drops, 'message')}${to === '' ? '' : ` for ${nameNode(String(to))}`}`;
+    const messages = `${count(drops, 'message')}${to === '' ? '' : ` for ${nameNode(String(to).replace(/\/.*/, ''))}`}`;
     const text = `${nameNode(last.node)} dropped ${messages}, because a queue was full.`;
     return { text, events: [last.index] };
   });
@@ -77,7 +77,7 @@ export function listAchievements(
   return [
     ...texts(countCalls(ledger, scene)),
     ...reports.toReversed(),
-    ...texts(isLate ? met : undefined),
+    ...texts(isLate && !(isLiteral && succeeded.length > 0) ? met : undefined),
     ...succeeded.slice(-1).map((call) => describeResult(call, telling)),
     ...texts(leader && `${nameNode(leader.node)} leads ${term}.`),
   ];

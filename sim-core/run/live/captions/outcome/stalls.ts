@@ -1,5 +1,6 @@
 /** Stalls: who waits for what. They come from open calls, locks, scripts and elections. */
-import { getFields } from '../../../../base/text/fields.ts';
+import { getOrAdd } from '../../../../base/get-or-add.ts';
+import { getFields, type Fields } from '../../../../base/text/fields.ts';
 import { count, formatAlternatives, formatList } from '../../../../base/text/format.ts';
 import { formatRoundedTime, type Micros } from '../../../../base/time.ts';
 import type { ResourceRequest } from '../../../../checkers/waiting/wait-for.ts';
@@ -10,7 +11,13 @@ import { nameNode, nameNodes } from '../node-words.ts';
 import { nameCall } from '../tell-calls.ts';
 import type { Telling } from '../telling.ts';
 import type { Baseline } from './baseline.ts';
-import { describeLastExchange, findObstacle, hasOutage, type Statement } from './causes.ts';
+import {
+  describeLastExchange,
+  findFirstStop,
+  findObstacle,
+  hasOutage,
+  type Statement,
+} from './causes.ts';
 import type { Ledger } from './ledger.ts';
 
 export interface Moment {
@@ -47,23 +54,36 @@ export function listStalls(moment: Moment, ledger: Ledger, telling: Telling): Fi
   ].filter((one) => one !== null);
 }
 
-/** "P1 and P3 wait for “decision”". A server that waits for its next request is left out. */
-export function listScriptWaits(ledger: Ledger, { scene }: Telling): Statement[] {
-  const waiters = new Map<string, string[]>();
+/** "P1 and P3 wait for “decision”". It leaves out a server that waits for its next request. */
+export function findScriptWaits(
+  ledger: Ledger,
+  { scene }: Telling,
+  listsAll: boolean,
+): Finding | null {
+  const waiters = new Map<string, Set<string>>();
   for (const node of scene.nodes.filter((one) => scene.getStatus(one) === 'up')) {
     for (const [, wait] of listWaits(scene.listParts(node)[0]?.context['$runtime'])) {
       const types = [wait['types'] ?? []].flat().map(String);
-      const isNew = !types.some((type) => ledger.received.get(node)?.has(type));
-      const hasBegun = 'callId' in wait || Object.keys(getFields(wait['received'] ?? null)).length;
-      if (types.length === 0 || !(hasBegun || (isNew && ledger.sent.has(node)))) continue;
+      if (types.length === 0 || !(listsAll || isBlocked(node, wait, types, ledger))) continue;
       const awaited = formatAlternatives(types.map((type) => `“${type}”`));
-      waiters.set(awaited, [...new Set([...(waiters.get(awaited) ?? []), node])]);
+      getOrAdd(waiters, awaited, () => new Set()).add(node);
     }
   }
-  return [...waiters].map(([awaited, nodes]) => {
-    const text = `${nameNodes(nodes)} ${nodes.length > 1 ? 'wait' : 'waits'} for ${awaited}.`;
+  const [first, ...details] = [...waiters].map(([awaited, nodes]) => {
+    const text = `${nameNodes([...nodes])} ${nodes.size > 1 ? 'wait' : 'waits'} for ${awaited}.`;
     return { text, events: [] };
   });
+  const { size } = new Set([...waiters.values()].flatMap((nodes) => [...nodes]));
+  const stall = `${count(size, 'node')} ${size > 1 ? 'are' : 'is'} blocked`;
+  return first ? { ...first, details: details.slice(0, 2), stall } : null;
+}
+
+/** True if the awaited message has been stopped, or the node has begun an exchange that needs it. */
+function isBlocked(node: string, wait: Fields, types: readonly string[], ledger: Ledger): boolean {
+  if ('callId' in wait || Object.keys(getFields(wait['received'] ?? null)).length > 0) return true;
+  if (ledger.stops.all.some(({ last }) => last.node === node && types.includes(last.type)))
+    return true;
+  return ledger.sent.has(node) && !types.some((type) => ledger.received.get(node)?.has(type));
 }
 
 function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Finding | null {
@@ -74,16 +94,16 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
     const isPaused = scene.getStatus(call.node) === 'paused';
     const obstacle = isPaused ? null : findObstacle(call.begin, ledger, telling);
     const isLong = isSuspect && moment.now - call.begin.at >= moment.patience;
-    const isStuck = moment.isAtRest || isPaused || isLong || obstacle?.isDirect;
+    const isStuck = moment.isAtRest || isPaused || isLong || obstacle?.isTotal;
     return isStuck ? [{ call, obstacle }] : [];
   });
   const calls = stuck.map(({ call }) => call);
   const [first] = calls;
   if (!first) return null;
   const isPaused = scene.getStatus(first.node) === 'paused';
-  const cause =
-    stuck.find(({ obstacle }) => obstacle)?.obstacle ??
-    (!isPaused && describeLastExchange(first.begin, ledger, telling));
+  const { obstacle } = stuck.find((one) => one.obstacle) ?? {};
+  const hints = isPaused ? [] : [describeLastExchange(first.begin, ledger, telling) ?? []].flat();
+  const causes = obstacle ? [obstacle] : [...findFirstStop(ledger, telling), ...hints];
   const isOne = calls.length === 1;
   const stopped = isOne ? 'is stuck' : 'are stuck';
   const since = formatRoundedTime(first.begin.at);
@@ -92,7 +112,7 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
   return {
     text: `${nameCalls(calls, telling)} ${moment.isAtRest ? stopped : waiting}.`,
     events: calls.map(({ begin }) => begin.index),
-    details: [...describeMinority(ledger, telling), ...(cause ? [cause] : [])],
+    details: [...describeMinority(ledger, telling), ...causes],
     isShared: calls.every((call) => moment.baseline.isLeftOpen(call)),
     stall: `${count(calls.length, 'call')} ${verb}`,
   };

@@ -8,12 +8,12 @@ import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import { isNotable, type TonedVerdict } from '../../../story/verdicts.ts';
 import { MAX_OUTCOME_LENGTH, MAX_TEXT_LENGTH, type CaptionText } from '../caption.ts';
 import type { Outcome } from '../commentator.ts';
-import { startSentence } from '../node-words.ts';
+import { nameNode, startSentence } from '../node-words.ts';
 import type { Telling } from '../telling.ts';
-import { describeStop, hasOutage, listFaults, type Statement } from './causes.ts';
+import { findFirstStop, hasOutage, listFaults, type Statement } from './causes.ts';
 import type { Ledger } from './ledger.ts';
 import { describeUnmet, listAchievements, listLosses } from './results.ts';
-import { listScriptWaits, listStalls, type Finding, type Moment } from './stalls.ts';
+import { findScriptWaits, listStalls, type Finding, type Moment } from './stalls.ts';
 
 /** A violation or an observation that a caption has told. */
 export interface ToldFinding extends CaptionText {
@@ -29,6 +29,7 @@ export interface RunState extends Moment {
   readonly told: readonly ToldFinding[];
   /** Returns the author's sentence about a verdict, if it is true of this run. */
   findStoryLine(verdict: Verdict): string | undefined;
+  describeMachines(): readonly string[];
 }
 
 export interface Summary extends Outcome {
@@ -39,22 +40,29 @@ export interface Summary extends Outcome {
 export function summarise(state: RunState, ledger: Ledger, telling: Telling): Summary {
   const stalls = listStalls(state, ledger, telling);
   const unmet = listUnmet(state, ledger, telling);
+  const blocked = listBlocked(state, ledger, telling);
   const told = state.told.toReversed();
   const violations = told.filter(({ isViolation }) => isViolation);
+  const observations = told.filter(({ isViolation }) => !isViolation);
+  const { isLiteral } = telling.guide.words ?? {};
   // What the user's fault has caused is newer than a violation before it.
   const isRecent = ({ at }: ToldFinding) => at >= (ledger.editedAt ?? 0);
   const findings: Finding[] = [
     ...violations.filter(isRecent).map(toFinding),
     ...stalls,
     ...unmet,
+    ...blocked,
     ...violations.filter((one) => !isRecent(one)).map(toFinding),
-    ...told.filter(({ isViolation }) => !isViolation).map(toFinding),
+    // What a protocol's author watches for is usually good news.
+    ...(isLiteral ? [] : observations.map(toFinding)),
   ];
   const losses = listLosses(ledger, telling);
+  // A call that has failed says more than a count.
+  if (findings.length + losses.length === 0)
+    findings.push(...findShortfall(state, ledger, telling));
   const [first, ...others] = findings;
-  if (!first)
-    return tellResult(state, [...losses, ...findShortfall(state, ledger)], ledger, telling);
-  const stall = [...stalls, ...unmet].find((one) => one.stall)?.stall;
+  if (!first) return tellResult(state, losses, ledger, telling);
+  const stall = [...stalls, ...blocked, ...unmet, first].find((one) => one.stall)?.stall;
   const known = first.details.flatMap(({ events }) => events);
   const isShared = first.isShared && ledger.editedAt !== null;
   const reasons = [
@@ -75,7 +83,12 @@ function tellResult(
   telling: Telling,
 ): Summary {
   const end = { text: state.isAtRest ? AT_REST : GOES_ON, events: [] };
-  const results = [...losses, ...listAchievements(state.verdicts, ledger, telling)];
+  const sentences = [...state.describeMachines(), ...state.told.map(({ text }) => text)];
+  const results = [
+    ...losses,
+    ...listAchievements(state.verdicts, ledger, telling),
+    ...sentences.map((text) => ({ text, events: [] })),
+  ];
   const [headline = end, ...rest] = results;
   const faults = listFaults(ledger, telling, []);
   // The sentence about a message to a stopped node would repeat that node's fault.
@@ -85,25 +98,43 @@ function tellResult(
   return { ...compose(headline, [...faults, ...rest, ...stop]), isPlain: losses.length === 0 };
 }
 
-/** Returns the oldest message that a fault has stopped for good, or still stops. */
-function findFirstStop(ledger: Ledger, telling: Telling): Statement[] {
-  const [stop] = ledger.stops.all;
-  const hasFault = hasOutage(ledger, telling.scene) || ledger.dropped.length > 0;
-  return stop && hasFault ? [describeStop(stop.first, ledger, telling)] : [];
+/** Scripts may wait outside any call. Without a fault or a deadlock, they are only idle. */
+function listBlocked(
+  { isAtRest, verdicts }: RunState,
+  ledger: Ledger,
+  telling: Telling,
+): Finding[] {
+  const stop = findFirstStop(ledger, telling);
+  const isDeadlock = verdicts.some(({ code }) => code === 'deadlock');
+  const mayBlock = isAtRest && (isDeadlock || stop.length > 0 || hasOutage(ledger, telling.scene));
+  const waits = mayBlock && findScriptWaits(ledger, telling, isDeadlock);
+  return waits ? [{ ...waits, details: [...waits.details, ...stop] }] : [];
 }
 
-/** A node that has stopped does not even begin its later calls. */
-function findShortfall({ isAtRest, baseline }: RunState, { ended, editedAt }: Ledger): Statement[] {
+/** Nothing may be left open, and yet the later calls never begin. */
+function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Finding[] {
+  const { isAtRest, baseline } = state;
+  const { ended, editedAt } = ledger;
   if (!isAtRest || editedAt === null || ended.ok >= baseline.succeeded) return [];
-  const own =
-    ended.ok === 0
-      ? 'No call has'
-      : `Only ${count(ended.ok, 'call')} ${ended.ok > 1 ? 'have' : 'has'}`;
-  return [
-    { text: `${own} succeeded, against ${baseline.succeeded} without your faults.`, events: [] },
-  ];
+  const share = ended.ok === 0 ? 'none' : `only ${ended.ok}`;
+  const calls = `${share} of its ${baseline.succeeded} calls ${ended.ok > 1 ? 'have' : 'has'}`;
+  const result = baseline.succeeded > 1 ? `${calls} succeeded` : 'its call has not succeeded';
+  const { scene } = telling;
+  const waits = scene.nodes
+    .flatMap((node) => (scene.getStatus(node) === 'up' ? ledger.stops.listUnanswered(node) : []))
+    .filter((send) => !scene.canReach(send.node, send.peer) && baseline.isAnswered(send))
+    .slice(0, 1)
+    .map(({ node, peer }) => ({
+      text: `${nameNode(node)} waits for ${nameNode(peer)}.`,
+      events: [],
+    }));
+  const details = [...waits, ...findFirstStop(ledger, telling)];
+  if (!hasOutage(ledger, scene))
+    return [{ text: `The run is over, and ${result}.`, events: [], details }];
+  return [{ text: `${STALLED}: ${result}.`, events: [], details, stall: STALLED }];
 }
 
+const STALLED = 'The run has stalled';
 const AT_REST = 'Nothing more happens.';
 const GOES_ON = 'The run goes on, and no call is stuck.';
 
@@ -125,8 +156,9 @@ function listUnmet(state: RunState, ledger: Ledger, telling: Telling): Finding[]
   return [...failures, ...observed].map((verdict): Finding => {
     const isShared = baseline.isShared(verdict);
     const line = state.findStoryLine(verdict);
+    const waits = findScriptWaits(ledger, telling, verdict.code === 'deadlock');
     const details = [
-      ...(line ? [{ text: line, events: [] }] : listScriptWaits(ledger, telling).slice(0, 2)),
+      ...(line ? [{ text: line, events: [] }] : waits ? [waits, ...waits.details] : []),
       ...(isShared ? [] : findFirstStop(ledger, telling)),
     ];
     return {
