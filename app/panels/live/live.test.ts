@@ -47,6 +47,17 @@ test('the first split puts the leader and one client in the minority', () => {
   expect([...near, ...far]).toHaveLength(status.nodes.length);
 });
 
+test('the Partition menu does not name the spare, which is not drawn', () => {
+  const { status, trace } = play().view;
+  const { sections, sides } = buildPartitionMenu({ status, trace: openTrace(trace), earlier: [] });
+  const details = sections.flatMap(({ items }) => items.map(({ detail }) => detail));
+  expect([details.join(), sides?.join()]).toEqual([
+    expect.stringContaining('S5'),
+    'A,B,S1,S2,S3,S4,S5',
+  ]);
+  expect(details.join()).not.toContain('S6');
+});
+
 test('a command without an example is completed in the console', () => {
   const command = { node: 'My bank', name: 'pay', about: '', args: [{ name: 'sum' }] };
   expect(toCommandItem(command, [])).toMatchObject({

@@ -198,14 +198,21 @@ export function buildHealMenu({ status }: MenuContext): Menu {
 }
 
 export function buildPartitionMenu({ status }: MenuContext): Menu {
+  // A spare is not drawn. It stays with the nodes that are not cut off.
+  const isDrawn = (node: string): boolean => !status.spares.includes(node);
   const items = listSplits(status).map(({ label, groups }): Item => ({
     label,
-    detail: formatSides(groups),
+    detail: formatSides(groups.map((group) => group.filter(isDrawn))),
     action: { type: 'partition', groups },
   }));
   const note = status.isPartitioned
     ? 'A new partition is added to the present one.'
     : 'You can also drag a line across the topology.';
   const sections = [{ items: status.isPartitioned ? [HEAL] : [] }, { items }];
-  return { name: 'Partition', note, sections, sides: status.nodes.map(({ name }) => name) };
+  return {
+    name: 'Partition',
+    note,
+    sections,
+    sides: status.nodes.map(({ name }) => name).filter(isDrawn),
+  };
 }

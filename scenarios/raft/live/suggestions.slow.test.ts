@@ -25,9 +25,10 @@ function follow(title: string, lateness: number) {
   });
   const events = flattenEvents(openTrace(run(scenario, player.spec, { record: true }).trace));
   const list = (type: string) => events.filter((one) => one.type === type && one.at > raft.starts);
+  const told = player.view.narration.history.map(({ text }) => text);
   const { verdicts } = unwrap(player.finish());
   expect(verdicts.filter(({ outcome }) => outcome === 'violated')).toEqual([]);
-  return { shown, list };
+  return { shown, list, told };
 }
 
 const LATENESSES = Array.from({ length: byDepth(3, 40) }, (_, n) => n * byDepth(1013, 137));
@@ -42,9 +43,10 @@ describe.each(LATENESSES)('with each step %i ms late', (lateness) => {
   });
 
   test('a log is repaired', () => {
-    const { shown, list } = follow('Repair', lateness);
+    const { shown, list, told } = follow('Repair', lateness);
     expect(list('truncated')).toMatchObject([{ node: 'S3' }]);
-    expect(shown[2]).toMatch(/^Log repair: S3 deleted A’s write of 2/);
+    expect(told.at(-2)).toMatch(/^Log repair: S3 deleted A’s write of 2/);
+    expect(shown[2]).toMatch(/x is now 3\. A’s write of 2 was deleted, and not committed/);
   });
 
   test('a server that rejoins deposes the leader', () => {

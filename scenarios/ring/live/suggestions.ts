@@ -1,6 +1,15 @@
 /** Things to try on the live ring. */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Suggestion } from '../../../sim-core/lesson/live.ts';
+import type { SuggestedStep, Suggestion } from '../../../sim-core/lesson/live.ts';
+
+/** The run pauses while the Master's “catch up” is on its way to B. */
+const REACH_PHASE_2: SuggestedStep = {
+  lines: ['X batch 6', 'Y add D'],
+  watch: 'The Master stops the members to add D, and then tells each to catch up.',
+  takes: ms(480),
+};
+
+const LOSE_CATCH_UP = { title: 'drop “catch up” to B', lines: ['drop Master B SYNC'] };
 
 export const SUGGESTIONS: readonly Suggestion[] = [
   {
@@ -59,6 +68,29 @@ export const SUGGESTIONS: readonly Suggestion[] = [
         lines: ['heal'],
         watch: 'The record accepts A’s late result, so the job has two results.',
         takes: ms(400),
+      },
+    ],
+  },
+  {
+    title: 'Lose one message of a resize',
+    steps: [
+      REACH_PHASE_2,
+      {
+        ...LOSE_CATCH_UP,
+        watch: 'The Master gets no reply from B, and sends “catch up” again. The resize ends.',
+        takes: ms(1500),
+      },
+    ],
+  },
+  {
+    title: 'Lose it, with no resend',
+    bugs: ['no-resend'],
+    steps: [
+      REACH_PHASE_2,
+      {
+        ...LOSE_CATCH_UP,
+        watch: 'B waits for “catch up”, and the Master for B’s reply. The ring stays stopped.',
+        takes: ms(1000),
       },
     ],
   },

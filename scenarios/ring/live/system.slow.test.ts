@@ -60,6 +60,14 @@ describe.each([{}, { begins: 1075 }, { begins: 40, waits: 1500 }])('suggestions 
   });
 });
 
+test('the last two suggestions lose one “catch up”, which only the bug does not resend', () => {
+  const [fixed, buggy] = [suggest(3), suggest(4)].map(({ view }) => view.narration);
+  for (const { history } of [fixed, buggy])
+    expect(history.map(({ text }) => text)).toContain('You dropped the Master’s “catch up” to B.');
+  expect(fixed.current.text).toBe('The resize ended with A, B, C and D. All 6 jobs are done.');
+  expect(buggy.current.text).toBe('The resize is stuck: the Master waits for “caught up” from B.');
+});
+
 test.each([
   ['no-detector', ['add D; crash B', 3000], 'every-resize-finishes'],
   ['no-resend', ['add D', 260, 'isolate A', 100, 'heal', 3000], 'every-resize-finishes'],

@@ -55,9 +55,10 @@ export const ring: LiveSystem = {
     },
     {
       id: 'no-resend',
-      title: 'SYNC is never resent',
+      title: 'no resend of a lost step',
       about:
-        'The Master sends each step of a resize only once, so one lost SYNC blocks the resize.',
+        'The Master sends “stop”, “catch up” and “resume” only once, so one lost message blocks ' +
+        'a resize.',
       lesson: 'ring/lost-release',
       violates: ['every-resize-finishes', 'every-job-gets-a-result'],
     },

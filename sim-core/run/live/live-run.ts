@@ -15,7 +15,6 @@ import { isBound, loop, newWorld } from '../../kernel/run-world.ts';
 import type { QueueEntry } from '../../kernel/schedule/event-queue.ts';
 import type { PendingAction } from '../../kernel/world/perform.ts';
 import type { World } from '../../kernel/world/world.ts';
-import { isLiveId } from '../../lesson/live.ts';
 import type { Intervention, TimedAction } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import { recordFingerprint } from '../../trace/recorder/fingerprint.ts';
@@ -71,7 +70,7 @@ export class LiveRun {
     );
     this.tracer = recordRun(cluster.nodes.map(nodeInfo));
     this.claims = cluster.claims.map((claim) =>
-      pollClaim(claim, narrateScript !== undefined && !isLiveId(spec.scenario)),
+      pollClaim(claim, this.captions.needsRepeats(claim.name)),
     );
     const monitors = this.claims.map(({ recorder }) => recorder);
     const { hash, tracer, commands, captions } = this;

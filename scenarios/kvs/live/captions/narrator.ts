@@ -26,6 +26,7 @@ const READ_CLAIMS = ['read-your-writes', 'monotonic-reads'];
 
 export class KvsNarrator implements Narrator {
   readonly eventKinds = [...MESSAGE_EVENTS, 'call', 'linkUp'] as const;
+  readonly repeatedClaims = [...READ_CLAIMS, 'append-stream-is-a-prefix'];
   readonly nameCall = nameCall;
   private readonly log = new RequestLog();
   private readonly commits: CommitLog;
@@ -73,9 +74,12 @@ export class KvsNarrator implements Narrator {
     const noCheckpoint =
       'rank0 lost its commits in a crash, because with this bug it writes no checkpoint.';
     if (READ_CLAIMS.includes(claim)) {
-      const [client] = scene.findEvent(witness.at(-1) ?? -1)?.request.split('#') ?? [];
+      const served = scene.findEvent(witness.at(-1) ?? -1);
+      const read = served && readFact(served, 'read');
+      if (!read) return generic;
+      const [client] = served.request.split('#');
       const earlier = claim === 'read-your-writes' ? 'its own write' : 'it had read before';
-      const text = `${client || 'A client'} was served an older version than ${earlier}.`;
+      const text = `${client} was served ${quote(read.key)} from version ${read.version}, older than ${earlier}.`;
       // With two possible causes, the caption names neither.
       if (commits.lost.length > 0)
         return { ...generic, text, ...(!bugs.includes('two-caches') && { reason: noCheckpoint }) };

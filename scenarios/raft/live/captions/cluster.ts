@@ -56,6 +56,11 @@ export function findWorkingLeader(scene: Scene): Server | null {
   return leader && reachesMajority(scene, leader) ? leader : null;
 }
 
+/** True if some member that is up reaches a majority, so that it leads or can be elected. */
+export function hasMajority(scene: Scene): boolean {
+  return listVoters(scene).some((server) => reachesMajority(scene, server));
+}
+
 /** True if a majority could elect a leader, and only waits for a timer. */
 export function awaitsTimeout(scene: Scene): boolean {
   const canWin = (server: Server): boolean => reachesMajority(scene, server);
@@ -66,6 +71,8 @@ export function awaitsTimeout(scene: Scene): boolean {
 /** Says whether the cluster can commit, and why. */
 export function describeCluster(scene: Scene, switches: readonly string[]): string {
   const [leader] = listServers(scene, 'leader');
+  if (leader && scene.getStatus(leader.self) === 'paused' && !hasMajority(scene))
+    return `The leader, ${leader.self}, is paused. ${describeVacancy(scene, switches)}`;
   return leader ? describeLeader(scene, leader, switches) : describeVacancy(scene, switches);
 }
 

@@ -57,6 +57,10 @@ export class Logs {
     this.behind.delete(node);
   }
 
+  wasDeleted(request: string): boolean {
+    return this.deleted.has(request);
+  }
+
   getLastIndex(node: NodeId): number {
     return this.getLog(node).length;
   }
@@ -133,7 +137,7 @@ export class Logs {
   /** Words a violation of leader completeness. */
   describeLostCommit(scene: Scene): CaptionText | null {
     for (const leader of listServers(scene, 'leader')) {
-      const lost = this.byIndex.flat().find((commit) => {
+      const lost = this.byIndex.flat().findLast((commit) => {
         return commit.term < leader.currentTerm && this.hasEntry(leader, commit) === false;
       });
       if (!lost) continue;

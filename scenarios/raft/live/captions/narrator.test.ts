@@ -22,6 +22,17 @@ test.each([
   ['The leader S3 crashed. | There is no leader now. The first member', ['crash leader', ms(50)]],
   ['committed. A’s write of 2 still waits. | S3 still leads term 1, but it reaches', BOTH_SIDES],
   ['S3 deleted A’s write of 2 from its log.', [...BOTH_SIDES, 'heal', ms(50)]],
+  [
+    'x is now 2. | B’s write of 3 was committed first. A’s write of 2 was deleted, retried and',
+    [...BOTH_SIDES, 'heal', ms(900)],
+  ],
+  [
+    'x is now 3. | A’s write of 2 was deleted, and not committed. B’s write of 3 was committed.',
+    [...BOTH_SIDES, 'crash A; heal', ms(900)],
+  ],
+  ['A partition separates S4 and S5 from all other nodes.', ['partition S1 S2 S3 A B']],
+  ['A partition separates S6 from', ['partition S6']],
+  ['The leader, S3, is paused. No server reaches more', ['pause S3; partition S1 S2', ms(900)]],
   ['S1 and S4 have two votes each.', ['crash leader; timeout S1; timeout S4', ms(60)]],
   ['Term 2 was a split vote.', ['crash leader; timeout S1; timeout S4', ms(400)]],
   ['separates S3 from S1. | The leader, S3, still reaches 4 of 5', ['partition S3 | S1', ms(100)]],
@@ -59,6 +70,17 @@ test('a leader that the majority has replaced is not deposed by a disruptive ser
   const steps = ['isolate S4', ms(2000), 'isolate S3', ms(700), 'heal', ms(100)];
   const { history } = playScript(scenario, steps).player.view.narration;
   expect(history.map(({ text }) => text)).toContain('S3 stepped down as the leader of term 1.');
+});
+
+test('the opening keeps the leader that the run began with', () => {
+  const { intro } = playScript(scenario, ['crash leader', ms(900)]).player.view.narration;
+  expect(intro.text).toContain('S3 is their leader');
+});
+
+test('the header says when no majority is left, even without a call', () => {
+  const readStall = (line: string) => playScript(scenario, [line]).player.view.narration.stall;
+  expect(readStall('crash S1; crash S2')).toBeUndefined();
+  expect(readStall('crash S1; crash S2; crash S4')).toBe('No majority can commit');
 });
 
 test('a call does not wait for a held request that it has sent again', () => {

@@ -1,6 +1,7 @@
 /** The narrator of the live Raft cluster. */
 import { capitalise } from '../../../../sim-core/base/text/format.ts';
 import { majoritySize } from '../../../../sim-core/base/random/integers.ts';
+import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
 import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
@@ -17,6 +18,7 @@ import {
   describeCluster,
   describeLeader,
   findWorkingLeader,
+  hasMajority,
   isSpare,
   listServers,
   readServer,
@@ -24,6 +26,7 @@ import {
 import { Elections } from './elections.ts';
 import type { GivenLogs } from './given-logs.ts';
 import { Logs } from './logs.ts';
+import { Partitions } from './partitions.ts';
 import { PreVotes } from './pre-votes.ts';
 import { Snapshots } from './snapshots.ts';
 import { nameCall, spell } from './words.ts';
@@ -36,11 +39,13 @@ const WITH_ACKS = [...ELECTION_MESSAGES, 'AppendEntriesReply', 'InstallSnapshotR
 export class RaftNarrator implements Narrator {
   /** A server persists each change of its term, and each snapshot. */
   readonly eventKinds = ['persist'] as const;
+  readonly repeatedClaims = ['leader-completeness', 'log-matching'];
   readonly nameCall = nameCall;
   private readonly elections: Elections;
   private readonly logs: Logs;
   private readonly clients: Clients;
   private readonly snapshots: Snapshots;
+  private readonly partitions: Partitions;
   private readonly preVotes = new PreVotes();
   private hurriedAt: Micros | null = null;
 
@@ -54,6 +59,7 @@ export class RaftNarrator implements Narrator {
     this.logs = new Logs(switches);
     this.clients = new Clients(switches, this.logs);
     this.snapshots = new Snapshots(this.logs);
+    this.partitions = new Partitions(this.logs);
   }
 
   /** Acks are frequent, and matter only as the sign that a pre-candidate follows a leader again. */
@@ -77,6 +83,20 @@ export class RaftNarrator implements Narrator {
   }
 
   tell(event: TraceEvent, scene: Scene, generic: Draft | null): Told {
+    const told = [this.tellEvent(event, scene, generic) ?? []].flat();
+    const outcome = this.partitions.tell(event, scene, told);
+    return outcome ? [...told, outcome] : told;
+  }
+
+  isSpare(node: NodeId, scene: Scene): boolean {
+    return isSpare(scene, node);
+  }
+
+  findStall(scene: Scene): string | null {
+    return hasMajority(scene) ? null : 'No majority can commit';
+  }
+
+  private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Told {
     const { kind, type } = event;
     if (this.given?.isSetUp(event)) return null;
     if (generic?.kind === 'action') return this.tellAction(event, scene, generic);

@@ -92,6 +92,7 @@ const CHECKS: [RegExp, Check][] = [
   [/separates (\w) from (?:the leader, )?(S\d)/, (f, a, b) => f.isCut(a, b)],
   [/the leader, (S\d)/, (f, name) => f.role(name) === 'leader'],
   [/(S\d), no longer leads/, (f, name) => f.role(name) !== 'leader'],
+  [/x is now (\w+)\./, (f, value) => f.leaders.some(({ name }) => f.state(name).state === value)],
   [/There is no leader/, (f) => f.leaders.length === 0],
   [
     /(S\d) timed out and asks? for votes in term (\d+)/,

@@ -20,8 +20,13 @@ const LEASE_EFFECTS: Names = {
   synchronised: 'A resize had already stopped it.',
 };
 
-export function explainAction(event: TraceEvent, scene: Scene, generic: Draft): Draft {
-  const reason = findReason(event, scene);
+export function explainAction(
+  event: TraceEvent,
+  scene: Scene,
+  generic: Draft,
+  resends: boolean,
+): Draft {
+  const reason = findReason(event, scene, resends);
   if (reason === undefined) return generic;
   const { update: _, mark, ...draft } = generic;
   // A spare's timer changes nothing.
@@ -29,7 +34,7 @@ export function explainAction(event: TraceEvent, scene: Scene, generic: Draft): 
   return { ...draft, reason, ...(mark && !isIdle && { mark }) };
 }
 
-function findReason(event: TraceEvent, scene: Scene): string | undefined {
+function findReason(event: TraceEvent, scene: Scene, resends: boolean): string | undefined {
   const { kind, type, node, peer, data } = event;
   const target = kind === 'partition' ? String(getFields(data)['node']) : node;
   if (peer === '' && isSpare(target, scene))
@@ -45,6 +50,10 @@ function findReason(event: TraceEvent, scene: Scene): string | undefined {
     return 'It came back without its arc, and runs no job until a resize admits it.';
   if (kind === 'lose' && getFields(data)['phase'] === 0)
     return 'The acting Master repeats its health checks, so a later one can make up for it.';
+  if (kind === 'lose' && type === 'SYNC')
+    return resends
+      ? 'The acting Master repeats each step until it has a reply, so any one copy is enough.'
+      : 'With this bug, the Master sends each step of a resize only once.';
   const record = readRecord(scene);
   if (!record || (kind !== 'crash' && kind !== 'pause')) return undefined;
   if (MASTERS.includes(node) && node !== record.master)
@@ -56,7 +65,7 @@ function findReason(event: TraceEvent, scene: Scene): string | undefined {
   return undefined;
 }
 
-function isSpare(node: NodeId, scene: Scene): boolean {
+export function isSpare(node: NodeId, scene: Scene): boolean {
   const record = readRecord(scene);
   if (!record || !MEMBERS.includes(node)) return false;
   return ![...record.of, ...record.members, ...record.wanted].includes(node);

@@ -3,6 +3,7 @@ import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { formatList } from '../../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Verdict } from '../../../../sim-core/checkers/claims/claim.ts';
+import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type {
   Call,
@@ -13,13 +14,15 @@ import type {
 } from '../../../../sim-core/run/live/captions/narrator.ts';
 import { describeAbsence, nameNode } from '../../../../sim-core/run/live/captions/node-words.ts';
 import { isLeftOpen, type TraceEvent } from '../../../../sim-core/trace/event.ts';
+import { jobNumber } from '../../protocol/nodes/messages.ts';
 import { MASTERS, MEMBERS } from '../cluster/nodes.ts';
 import { explainCommand, tellQueued, toSentences } from '../../../shared/live/captions/phrases.ts';
-import { explainAction } from './actions.ts';
+import { explainAction, isSpare } from './actions.ts';
 import { JobNarrator } from './jobs.ts';
 import { LeaseNarrator } from './leases.ts';
-import { findExpiredLeases, findObstacle, nameStep } from './obstacles.ts';
+import { findExpiredLeases, findObstacle } from './obstacles.ts';
 import type { Obstacle, RingSettings } from './obstacles.ts';
+import { ResendNarrator } from './resends.ts';
 import { ResizeNarrator } from './resizes.ts';
 import { readMaster, readRecord, RECORD } from './state.ts';
 
@@ -30,11 +33,13 @@ export class RingNarrator implements Narrator {
   readonly eventKinds = ['send', 'lose', 'timerFired'] as const;
   /** A member's reply resets its count of missed checks. */
   readonly messageTypes = ['SYNC'];
+  readonly repeatedClaims = ['handed-in-once-run-twice', 'two-member-lists-at-work'];
   readonly nameCall = nameCall;
+  readonly isSpare = isSpare;
   private readonly jobs: JobNarrator;
   private readonly resizes: ResizeNarrator;
   private readonly leases: LeaseNarrator;
-  private readonly lostSteps = new Set<string>();
+  private readonly resends = new ResendNarrator();
   /** The topic of the obstacle that the latest captions tell, or ''. */
   private toldObstacle = '';
   /** The topic of the obstacle that has a disc, for as long as it lasts. */
@@ -53,7 +58,7 @@ export class RingNarrator implements Narrator {
   ) {
     this.jobs = new JobNarrator(settings.hasLeases);
     this.leases = new LeaseNarrator(this.jobs, (scene) => this.isTroubled(scene));
-    this.resizes = new ResizeNarrator(this.jobs, settings.checks);
+    this.resizes = new ResizeNarrator(this.jobs, this.resends, settings.checks);
   }
 
   introduce(): CaptionText {
@@ -65,10 +70,9 @@ export class RingNarrator implements Narrator {
   }
 
   tell(event: TraceEvent, scene: Scene, generic: Draft | null): Draft[] {
-    // A new Master sends its own messages.
-    if (event.kind === 'fact' && event.type === 'leads') this.lostSteps.clear();
     this.followRequest(event);
     const draft =
+      this.resends.tell(event, scene) ??
       this.jobs.tell(event, scene) ??
       this.resizes.tell(event, scene) ??
       this.tellEvent(event, scene, generic);
@@ -83,16 +87,31 @@ export class RingNarrator implements Narrator {
     return [draft, this.leases.tell(event, scene), obstacle].filter((one) => one !== null);
   }
 
-  tellFinding({ claim, kind }: Verdict, scene: Scene, generic: Draft): Draft | null {
+  findStall(scene: Scene): string | null {
+    const obstacle = this.findLastingObstacle(scene);
+    if (!obstacle || obstacle.isWait) return null;
+    return `The ${(readRecord(scene)?.phase ?? 0) === 0 ? 'ring' : 'resize'} is stuck`;
+  }
+
+  tellFinding(
+    { claim, kind, sentence, witness }: Verdict,
+    scene: Scene,
+    generic: Draft,
+  ): Draft | null {
     if (claim === 'handed-in-once-run-twice') {
       const reason =
         'Its client retried. With this bug, Record takes a retry for a new submission.';
-      return { ...generic, reason };
+      const jobs = witness.map((index) => {
+        const run = scene.findEvent(index);
+        return jobNumber(run && readFact(run, 'executed')?.request);
+      });
+      const text = `One job was run under two numbers, ${jobs.join(' and ')}.`;
+      return { ...generic, text, reason };
     }
     if (claim === 'two-member-lists-at-work' && !this.settings.hasLeases) {
       const reason =
         'With this bug, no lease stops a dropped member from working with its old list.';
-      return { ...generic, reason };
+      return { ...generic, text: sentence, reason, topic: sentence };
     }
     const obstacle = kind === 'eventually' && this.findObstacle(scene);
     if (!obstacle || !obstacle.isBug) return generic;
@@ -100,15 +119,11 @@ export class RingNarrator implements Narrator {
   }
 
   private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
-    const { kind, type, node, peer, data } = event;
+    const { kind, node } = event;
     if (kind === 'fact' || kind === 'note') return null;
     if (kind === 'command') return tellCommand(event, scene, generic);
-    if (kind === 'lose' && type === 'SYNC') {
-      const { epoch, phase } = getFields(data);
-      const member = MEMBERS.includes(node) ? node : peer;
-      this.lostSteps.add(nameStep(member, Number(epoch), Number(phase)));
-    }
-    if (generic?.kind === 'action') return explainAction(event, scene, generic);
+    if (generic?.kind === 'action')
+      return explainAction(event, scene, generic, this.settings.resends);
     if (kind === 'send' && node === RECORD)
       return tellFencing(event) ?? tellRefusedTakeover(event, scene) ?? generic;
     const call = kind === 'end' && scene.findCall(event);
@@ -124,7 +139,7 @@ export class RingNarrator implements Narrator {
   }
 
   private findObstacle(scene: Scene): Obstacle | null {
-    return findObstacle(scene, this.settings, this.lostSteps, this.resizes.nameRound());
+    return findObstacle(scene, this.settings, this.resends, this.resizes.nameRound());
   }
 
   private findLastingObstacle(scene: Scene): Obstacle | null {

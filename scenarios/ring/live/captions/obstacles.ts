@@ -4,9 +4,9 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { RepairedMaster } from '../../protocol/nodes/repaired-master-state.ts';
 import type { Scene, Wording } from '../../../../sim-core/run/live/captions/narrator.ts';
 import { describeAbsence, nameNode } from '../../../../sim-core/run/live/captions/node-words.ts';
-import { prose } from '../../../shared/vocabulary.ts';
 import { MASTERS } from '../cluster/nodes.ts';
 import { toSentence, toSentences, withVerb } from '../../../shared/live/captions/phrases.ts';
+import { nameLostStep, nameReply, type ResendNarrator } from './resends.ts';
 import { readMaster, readMember, readMemberState, readRecord, RECORD } from './state.ts';
 
 export interface Obstacle extends Wording {
@@ -30,13 +30,12 @@ const HALTED = ['stopped', 'synchronised', 'settling', 'out'];
 
 /**
  * Returns the most fundamental obstacle, or null.
- * @param lostSteps the steps of resizes that were lost, as `nameStep` gives them
  * @param round what the Master's present phases belong to
  */
 export function findObstacle(
   scene: Scene,
   settings: RingSettings,
-  lostSteps: ReadonlySet<string>,
+  resends: ResendNarrator,
   round: string,
 ): Obstacle | null {
   const record = readRecord(scene);
@@ -54,7 +53,7 @@ export function findObstacle(
   if (absence !== '') return describeNoLeader(scene, record.master, absence);
   if (!master) return describeVacancy(record.master);
   return (
-    (settings.resends ? null : findLostStep(scene, master, lostSteps)) ??
+    (settings.resends ? null : findLostStep(scene, master, resends)) ??
     findPendingDrop(master, settings) ??
     findSilentMembers(scene, master, settings, round) ??
     findUnrecordedResult(scene, master)
@@ -72,10 +71,6 @@ export function findExpiredLeases(scene: Scene): Obstacle | null {
     text: 'Every member’s lease has expired, so no job can start.',
     reason: 'Only a health check renews a lease, and the checks have been late or missing.',
   };
-}
-
-export function nameStep(member: NodeId, epoch: number, phase: number): string {
-  return `${member} ${epoch} ${phase}`;
 }
 
 function describeNoLeader(scene: Scene, leader: NodeId, absence: string): Obstacle {
@@ -131,22 +126,29 @@ function describeAll(members: readonly NodeId[], describe: (member: NodeId) => s
 function findLostStep(
   scene: Scene,
   master: RepairedMaster,
-  lostSteps: ReadonlySet<string>,
+  resends: ResendNarrator,
 ): Obstacle | null {
-  const { epoch, phase, missed } = master;
-  const member = listAwaited(master).find((one) => {
-    if (describeAbsence(scene, one, master.self) !== '') return false;
-    return lostSteps.has(nameStep(one, epoch, phase)) && (missed[one] ?? 0) < 2;
+  const { self, epoch, phase, missed } = master;
+  const present = listAwaited(master).filter((one) => {
+    return describeAbsence(scene, one, self) === '' && (missed[one] ?? 0) < 2;
   });
-  if (member === undefined) return null;
+  const members = present.filter((one) => resends.findLoss(one, epoch, phase));
+  const loss = resends.findLoss(members[0] ?? '', epoch, phase);
+  if (!loss) return null;
+  const name = nameNode(self);
+  const lost = members.length > 1 ? 'Messages of this phase were' : `${nameLostStep(loss)} was`;
+  const halted = phase !== 3 && isHalted(scene) ? ' No job can run.' : '';
   return {
     topic: 'lost step',
     label: 'stuck',
     isBug: true,
-    text: `The resize is stuck in phase ${phase}, and waits for ${member}.`,
-    reason: prose`A message of this phase was lost. With this bug, ${nameNode(master.self)}
-      never sends it again.`,
+    text: `The resize is stuck: ${name} waits for ${nameReply(phase)} from ${formatList(members)}.`,
+    reason: `${lost} lost, and with this bug ${name} never resends.${halted}`,
   };
+}
+
+function isHalted(scene: Scene): boolean {
+  return scene.nodes.every((one) => HALTED.includes(readMemberState(scene, one) ?? 'out'));
 }
 
 function findPendingDrop(master: RepairedMaster, { checks }: RingSettings): Obstacle | null {
@@ -177,13 +179,10 @@ function findSilentMembers(
   if (silent.length === 0) return null;
   const absences = describeAll(silent, describe);
   const brief = absences.replace(` from ${nameNode(self)}`, '');
-  const isHalted = scene.nodes.every((one) =>
-    HALTED.includes(readMemberState(scene, one) ?? 'out'),
-  );
   const text = isResizing
     ? toSentences(
         `the ${round} waits for ${formatList(silent)}, which ${brief}`,
-        isHalted && phase !== 3 ? 'no job can run' : '',
+        isHalted(scene) && phase !== 3 ? 'no job can run' : '',
       )
     : `${formatList(silent)} ${absences}, but still in the ring.`;
   const outlook = explainDetector(master, silent, settings);

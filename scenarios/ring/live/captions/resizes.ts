@@ -12,6 +12,7 @@ import { MASTERS } from '../cluster/nodes.ts';
 import { toSentence, toSentences, withVerb } from '../../../shared/live/captions/phrases.ts';
 import type { JobNarrator } from './jobs.ts';
 import { mentionAbsentMember } from './obstacles.ts';
+import type { ResendNarrator } from './resends.ts';
 import { readMaster, RECORD } from './state.ts';
 
 /** What a round does to the member list. */
@@ -24,7 +25,7 @@ const PAST = { drop: 'dropped', add: 'added', remove: 'removed', readmit: 'readm
 
 export class ResizeNarrator {
   /** The latest round that has begun. */
-  private round = { epoch: 0, summary: '' };
+  private round = { epoch: 0, deed: '', cause: '' };
   /** The new list of that round. */
   private planned: readonly NodeId[] = [];
   private releasedEpoch = 0;
@@ -38,6 +39,7 @@ export class ResizeNarrator {
 
   constructor(
     private readonly jobs: JobNarrator,
+    private readonly resends: ResendNarrator,
     private readonly checks: number,
   ) {}
 
@@ -96,8 +98,11 @@ export class ResizeNarrator {
     const done = formatList([...(this.isNewLeader ? ['took over'] : []), ...deeds]);
     const isAsked = first?.verb === 'add' || first?.verb === 'remove';
     const deed = done && `${name} ${done}`;
-    const summary = toSentences(deed, isAsked ? 'a client had asked for that change' : cause);
-    this.round = { epoch: master.epoch, summary };
+    this.round = {
+      epoch: master.epoch,
+      deed,
+      cause: isAsked ? 'a client had asked for that change' : cause,
+    };
     this.isNewLeader = false;
     const label = first ? labelChange(first) : 'new round';
     return {
@@ -178,7 +183,9 @@ export class ResizeNarrator {
         ? `the ${this.nameRound()} ended with ${formatList(members)}`
         : 'no member was left';
     this.endedEpoch = epoch;
-    const summary = this.round.epoch === epoch ? this.round.summary : '';
+    const { deed, cause } = this.round;
+    const resend = deed && this.resends.describeRound(epoch);
+    const summary = this.round.epoch === epoch ? toSentences(deed, resend || cause) : '';
     const takeover = toSentences(
       this.takeoverCause,
       `${nameNode(self)} took over, and read the member list from Record`,

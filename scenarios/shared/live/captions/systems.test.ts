@@ -35,6 +35,8 @@ function testCases(system: LiveSystem, cases: readonly Case[]): void {
 const RACE = 'A put car roadster; B update car sedan, 40';
 const QUEUES = 'A put k 1; A get k; B put k 2; B put z 7; B get z';
 const CHAIN = 'A chain; B launch';
+const PHASE_2 = 'X batch 6; Y add D, 480';
+const LOST_STEP = `${PHASE_2}, drop Master B SYNC`;
 const RESIZE = 'X batch 12; Y add D, 420, crash B';
 
 describe('actions that are given together', () => {
@@ -58,6 +60,17 @@ describe('actions that are given together', () => {
 });
 
 describe('the store', () => {
+  test('a second lost write is a violation too', () => {
+    const lose = (key: string) =>
+      `A put ${key} 1, 40, crash server; restart server, 60, A get ${key}`;
+    expect(play(store, `${lose('car')}, 60, ${lose('bike')}, 60`, 'no-disk').current).toMatchObject(
+      {
+        tone: 'violated',
+        text: 'A’s get did not find “bike”.',
+      },
+    );
+  });
+
   testCases(store, [
     [
       'correct',
@@ -195,7 +208,7 @@ describe('the KVS', () => {
     [
       'no-sync',
       'put a 1, 70, crash rank0; restart rank0, 99, get a, 99',
-      'A was served an older',
+      'A was served “a” from version 0',
       'no checkpoint',
     ],
     ['two-caches', 'chain, 50, put cpu 1, 90, watch cpu, 50', 'than its own write', 'second cache'],
@@ -322,12 +335,36 @@ describe('the ring', () => {
     [
       'no-resend',
       'add D, 280, isolate A, 50, heal, 900',
-      'stuck in phase 1',
-      'never sends it again',
+      'stuck: the Master waits for “stopped” from A',
+      '“stop” to A was lost, and with this bug the Master never resends',
     ],
+    ['correct', `${LOST_STEP}, 100`, 'The Master sent “catch up” to B again.', 'was lost'],
+    ['correct', `${LOST_STEP}, 1500`, 'ended with A, B, C and D', 'resend “catch up” to B'],
+    [
+      'correct',
+      `${PHASE_2}, 30, drop B Master SYNC 7, 70`,
+      '“catch up” to B again',
+      'B’s “caught up” was lost',
+    ],
+    ['correct', `${PHASE_2}, drop Master Record, 120`, 'its request to Record again', 'was lost'],
+    ['correct', 'partition X Y Record Master Deputy A', 'separates B and C from', ''],
     ['no-fencing', `${unfenced}, heal, 400`, 'and another from A', 'accepts every result'],
     ['no-keys', 'submit, 50, drop Record X, 900', 'two numbers', 'takes a retry'],
   ]);
+
+  test('the header calls a resize stuck only if no timer will end the wait', () => {
+    const readStall = (script: string, variant: string) =>
+      play(ring, script, variant).player.view.narration.stall;
+    expect(readStall(`${LOST_STEP}, 300`, 'no-resend')).toBe('The resize is stuck');
+    expect(readStall(`${LOST_STEP}, 30`, 'correct')).toBeUndefined();
+    expect(readStall(`${RESIZE}, 400`, 'correct')).toBeUndefined();
+    expect(readStall(`${RESIZE}, 400`, 'no-detector')).toBe('The resize is stuck');
+  });
+
+  test('a second violation of a claim is told with its own values', () => {
+    const script = 'submit, 50, drop Record X, 1500, Y submit, 50, drop Record Y, 1500';
+    expect(play(ring, script, 'no-keys').current?.text).toContain('two numbers, 3 and 4');
+  });
 
   test('a job that a paused member finishes late is blamed on the lease', () => {
     const { history } = play(ring, 'submit, 250, pause C, 2000, resume C, 200').player.view

@@ -245,6 +245,22 @@ const RING: readonly Statement[] = [
     /began a resize to [^.]*\b(add|remove) (\w)/,
     (past, [type, key]) => past.has('begin', { type, key }),
   ],
+  [
+    /(Master|Deputy) sent “(stop|catch up|resume)” to (\w) again\. (An earlier one)?/,
+    (past, [node, step = '', peer, isOwn]) => {
+      const phase = ['', 'stop', 'catch up', 'resume'].indexOf(step);
+      const { epoch = null } = past.now('send', { node, peer, phase })[0] ?? {};
+      return past.has('lose', { phase, epoch, ...(isOwn ? { node: peer } : { peer }) });
+    },
+  ],
+  [
+    /stuck: .*?(Master|Deputy) waits for “(stopped|caught up|resumed)” from ([^.]+)\./,
+    (past, [node, reply = '', names]) => {
+      const { phase, heard } = past.readContext(node, 'master');
+      const isAwaited = listMembers(names).every((member) => !String(heard).includes(member));
+      return isAwaited && phase === ['', 'stopped', 'caught up', 'resumed'].indexOf(reply);
+    },
+  ],
   [/(\w) had restarted/, (past, [node]) => past.has('restart', { node })],
   [
     /Phase (\d): .*?(Master|Deputy) told (.*?) to/,

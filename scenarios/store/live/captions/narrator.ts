@@ -40,6 +40,7 @@ const RULES: Names = {
 
 export class StoreNarrator implements Narrator {
   readonly eventKinds = MESSAGE_EVENTS;
+  readonly repeatedClaims = [words.STORE_IS_LINEARIZABLE.name, words.SILENT_CONFLICT.name];
   readonly nameCall = nameCall;
   private readonly log = new RequestLog();
   private readonly calls = new Map<string, Call>();
@@ -290,7 +291,7 @@ export class StoreNarrator implements Narrator {
     const key = this.executing?.call.key;
     const lost = this.lostWrites.findLast(({ call }) => call.key === key && call.end?.why === 'ok');
     if (!lost) return {};
-    const text = `The server acknowledged ${nameCall(lost.call)}, but lost it in a crash.`;
+    const text = `The server acknowledged ${nameCall(lost.call)} of ${quote(lost.call.key)}, but lost it in a crash.`;
     return { text, reason: this.explainDisk() };
   }
 

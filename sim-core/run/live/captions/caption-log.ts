@@ -121,16 +121,18 @@ export class CaptionLog {
     return entry;
   }
 
+  /** The opening follows the scene only until the first caption. It is then part of the past. */
   show(change: Change): void {
-    const { intro, current, stall } = change;
+    const { current, stall } = change;
     const last = getItem(this.changes, this.changes.length - 1);
+    const { intro } = current === null ? change : last;
     const isSame =
       last.stall === stall &&
       last.current?.tone === current?.tone &&
       last.current?.id === current?.id &&
       last.current?.at === current?.at &&
       isWordedAlike(last.current, current);
-    if (!isSame || !isWordedAlike(last.intro, intro)) this.changes.push(change);
+    if (!isSame || !isWordedAlike(last.intro, intro)) this.changes.push({ ...change, intro });
   }
 
   /** @param from the start of the timeline's episode */

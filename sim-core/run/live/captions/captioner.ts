@@ -91,6 +91,12 @@ export class Captioner implements Telling {
     for (const one of spec.interventions) this.expect(one);
   }
 
+  /** True if the claim's violations after the first are needed too. */
+  needsRepeats(claim: string): boolean {
+    const isLesson = this.script !== undefined && !isLiveId(this.prepared.spec.scenario);
+    return isLesson || this.narrator.repeatedClaims?.includes(claim) === true;
+  }
+
   /** Announces an intervention before its time. */
   expect(one: Intervention): void {
     this.interventions.push(one);

@@ -25,6 +25,8 @@ export interface Narrator {
   readonly eventKinds?: readonly EventKind[];
   /** The messages whose every event it needs. This costs less than all events of a kind. */
   readonly messageTypes?: readonly string[];
+  /** The claims whose later violations also go to `tellFinding`. It detects the others' itself. */
+  readonly repeatedClaims?: readonly string[];
   introduce?(scene: Scene): CaptionText;
   /** Returns the event's captions: the generic one, others, or none. */
   tell?(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | readonly Draft[] | null;
@@ -32,6 +34,8 @@ export interface Narrator {
   tellFinding?(verdict: Verdict, scene: Scene, generic: Draft): Draft | null;
   /** "A’s write of 2" */
   nameCall?(call: Call): string;
+  /** True for a node that has not joined, which the timeline does not draw. */
+  isSpare?(node: NodeId, scene: Scene): boolean;
   /** Returns the present obstacle of an open call as a sentence, or null if it has none. */
   explainWait?(call: Call, scene: Scene, generic: string | null): string | null;
   /** Returns a few words if work other than a call is stuck: "The resize is stuck". */

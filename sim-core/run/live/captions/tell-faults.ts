@@ -86,7 +86,7 @@ function explainRelease(event: TraceEvent, { scene }: Telling): string {
 }
 
 function markFault(given: Fault, event: TraceEvent, telling: Telling): Omit<Draft, 'kind'> {
-  const fault = shortenSides(given, telling.scene.nodes);
+  const fault = shortenSides(given, telling);
   const { explain, mark = 'fault' } = getDescriptor(fault);
   const voice = { nameNodes, isPast: true, isBrief: true };
   const loss = fault.type === 'crash' ? describeLoss(event.node, telling) : null;
@@ -103,13 +103,21 @@ function describeLoss(node: NodeId, { scene }: Telling): string | null {
   return first ? `It lost its queued command “${formatCommand(first)}”.` : null;
 }
 
-/** A partition's smallest side comes first, and a large side with all other nodes is not listed. */
-function shortenSides(fault: Fault, nodes: readonly NodeId[]): Fault {
+/**
+ * A partition's smallest side comes first, and a large side with all other nodes is not listed. A
+ * partition of all nodes also places the spares, which only a side without other nodes names.
+ */
+function shortenSides(fault: Fault, { scene, narrator }: Telling): Fault {
   if (fault.type !== 'partition') return fault;
   const { wall } = fault;
   if (wall.type === 'oneWay') return oneWay(wall.from, wall.to.toSorted());
-  if (wall.type !== 'groups' || wall.groups.length !== 2) return fault;
-  const [small = [], large = []] = wall.groups.toSorted((a, b) => a.length - b.length);
-  const isComplete = nodes.every((node) => small.includes(node) || large.includes(node));
+  if (wall.type !== 'groups') return fault;
+  const isComplete = scene.nodes.every((node) => wall.groups.flat().includes(node));
+  const sides = wall.groups.map((group) => {
+    const members = group.filter((node) => !narrator.isSpare?.(node, scene));
+    return isComplete && members.length > 0 ? members : group;
+  });
+  if (sides.length !== 2) return partition(...sides);
+  const [small = [], large = []] = sides.toSorted((a, b) => a.length - b.length);
   return partition(small, isComplete && large.length > 2 ? [OTHER_NODES] : large);
 }
