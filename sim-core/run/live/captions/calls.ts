@@ -1,5 +1,5 @@
 /** The open calls of a live run, and the commands that have not begun theirs. */
-import { getFields } from '../../../base/text/fields.ts';
+import { getFields, type Fields } from '../../../base/text/fields.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
 import type { Command } from '../../../spec/spec.ts';
@@ -26,8 +26,8 @@ export class CallTracker {
   private given: GivenCommand[] = [];
   private readonly byEvent = new WeakMap<TraceEvent, OpenCall>();
 
-  /** @param countQueued reads a node's own queue of commands, which a user's protocol has */
-  constructor(private readonly countQueued: ((node: NodeId) => number) | null) {}
+  /** @param readState reads the fields of a node, if it belongs to a user's protocol */
+  constructor(private readonly readState: ((node: NodeId) => Fields) | null) {}
 
   listQueued(): GivenCommand[] {
     return this.given.filter(({ isQueued }) => isQueued);
@@ -58,7 +58,7 @@ export class CallTracker {
   see(event: TraceEvent): void {
     const { kind, node } = event;
     const latest = this.given.at(-1);
-    const isWork = !this.countQueued && SIGNS_OF_WORK.includes(kind);
+    const isWork = !this.readState && SIGNS_OF_WORK.includes(kind);
     if (isWork && latest?.event.at === event.at && latest.node === node) latest.isQueued = false;
     if (kind === 'command') this.give(event);
     else if (kind === 'begin') this.begin(event);
@@ -74,17 +74,22 @@ export class CallTracker {
       if (isPaused(node)) continue;
       const own = this.listQueued().filter((one) => one.node === node);
       const isBusy = this.open.some((call) => call.node === node);
-      const left = this.countQueued?.(node) ?? (isBusy ? own.length : 0);
-      for (const command of own.slice(0, own.length - left)) this.start(command, now);
+      const state = this.readState?.(node);
+      const left = state ? countQueued(state) : isBusy ? own.length : 0;
+      for (const command of own.slice(0, own.length - left)) this.start(command, now, state);
     }
   }
 
-  private start(command: GivenCommand, now: Micros): void {
-    command.isQueued = false;
+  private start(command: GivenCommand, now: Micros, state?: Fields): void {
     const call = [...this.ended, ...this.open].find((one) => {
       return one.node === command.node && one.begin.at === now && !one.command;
     });
-    if (call && this.countQueued) this.assign(command, call);
+    if (call && state) this.assign(command, call);
+    // A handler may put its command in a list of its own, until the previous one has ended.
+    const isBehind = this.open.some((one) => {
+      return one.node === command.node && one.command?.name === command.name;
+    });
+    command.isQueued = !call && isBehind && state !== undefined && isListed(command, state);
   }
 
   private assign(command: GivenCommand, call: OpenCall): void {
@@ -125,9 +130,7 @@ export class CallTracker {
 
   /** The chain of causes does not help, because the end of one call begins the next in a queue. */
   private findCommand({ node, at, type, data }: TraceEvent): GivenCommand | undefined {
-    const own = this.given.filter(
-      (one) => one.node === node && !(this.countQueued && one.isQueued),
-    );
+    const own = this.given.filter((one) => one.node === node && !(this.readState && one.isQueued));
     const text = JSON.stringify(data);
     const hasName = ({ name }: Command) =>
       type.toLowerCase().startsWith(name.toLowerCase()) || name.endsWith(`-${type}`);
@@ -184,6 +187,17 @@ export class CallTracker {
 export function readCommand({ node, data }: TraceEvent): Command {
   // The kernel recorded this data.
   return { node, ...(data as Pick<Command, 'name' | 'args'>) };
+}
+
+/** Counts the commands in the runtime's queue, which wait for a script to end. */
+function countQueued(state: Fields): number {
+  const { queue } = getFields(state['$runtime'] ?? null);
+  return Array.isArray(queue) ? queue.length : 0;
+}
+
+function isListed({ args }: Command, state: Fields): boolean {
+  const lists = JSON.stringify(Object.values(state).filter(Array.isArray));
+  return args.length > 0 && args.every((word) => lists.includes(JSON.stringify(word)));
 }
 
 /** A call without a request id has what its part sends as it begins, and the answers to that. */

@@ -32,7 +32,8 @@ export class RunScene implements Scene {
     private readonly readEvent: (index: number) => TraceEvent,
     isProtocol: boolean,
   ) {
-    this.tracker = new CallTracker(isProtocol ? (node) => this.countQueued(node) : null);
+    const readState = (node: NodeId) => this.listParts(node)[0]?.context ?? {};
+    this.tracker = new CallTracker(isProtocol ? readState : null);
   }
 
   get calls(): readonly Call[] {
@@ -106,13 +107,6 @@ export class RunScene implements Scene {
 
   findCall(event: TraceEvent): Call | undefined {
     return this.tracker.find(event);
-  }
-
-  private countQueued(node: NodeId): number {
-    const { queue } = getFields(
-      getFields(this.listParts(node)[0]?.context ?? null)['$runtime'] ?? null,
-    );
-    return Array.isArray(queue) ? queue.length : 0;
   }
 
   private release({ cause }: TraceEvent): void {
