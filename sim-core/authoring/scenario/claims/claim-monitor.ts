@@ -93,9 +93,11 @@ export class ClaimMonitor implements Monitor {
       if (!judgement) return holds(`${name} is true ${isOpen ? 'now' : 'when the run ends'}.`, 1);
       const { duration, isOpenEnded } = claim.build.declaration;
       if (!(isBusy ?? (!isOpenEnded && system.getTime() === duration))) return judgement;
+      // A built-in lesson has no source lines, and its reader has written no `sim.duration`.
+      const limit = claim.line > 0 ? 'which sim.duration sets' : 'its deadline';
       const busy = isBusy
         ? `The run was ended at ${formatTime(system.getTime() ?? 0)}, when it still had work to do.`
-        : `The run was cut off after ${formatTime(duration)}, which sim.duration sets.`;
+        : `The run was cut off after ${formatTime(duration)}, ${limit}.`;
       return {
         code: 'still-busy',
         ...judgement,
