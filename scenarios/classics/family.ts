@@ -58,7 +58,14 @@ export const FAMILY: Family = {
   formerLessons: FORMER_LESSONS,
   guide: {
     words: { isLiteral: true },
-    bookkeeping: { participant: ['nextVote'], device: ['hasSynced', 'sent'] },
+    bookkeeping: {
+      participant: ['nextVote'],
+      device: ['hasSynced', 'sent'],
+      process: ['sent', 'hasRestarted'],
+      bank: ['sent'],
+      client: ['done'],
+      replica: ['newest', 'seen', 'toCall'],
+    },
     steps: {
       calls: { propose: 'proposal', remove: 'removal' },
       results: { remove: ['succeeds'] },

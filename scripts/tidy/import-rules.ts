@@ -270,7 +270,16 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/authoring/*',
     'scenarios/shared/tcp-assumption.ts',
     'scenarios/shared/vocabulary.ts',
+    'scenarios/classics/live',
     '#lightcone',
+  ],
+  'scenarios/classics/live': [
+    ...BASE,
+    'sim-core/trace',
+    'sim-core/checkers',
+    ...RUNS,
+    'scenarios/shared/live/captions/outcomes.ts',
+    'scenarios/shared/live/captions/phrases.ts',
   ],
 
   ...PAGE_IMPORTS,

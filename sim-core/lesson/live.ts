@@ -7,6 +7,7 @@ import { ms, type Micros } from '../base/time.ts';
 import type { ParsedLink } from '../spec/link.ts';
 import type { Command, PartialSpec, Step } from '../spec/spec.ts';
 import type { NodeMoment } from '../trace/moment.ts';
+import type { Trace } from '../trace/trace.ts';
 
 /** The live clusters' family id. */
 export const LIVE_ID = 'live';
@@ -49,8 +50,8 @@ export function opensLive({ spec, view }: Pick<ParsedLink, 'spec' | 'view'>): bo
 const LIVE_FIELDS = ['time', 'speed', 'embed', 'theme', 'present', 'ask'];
 
 export interface LiveOptions extends Partial<LiveSettings> {
-  /** Reads the names and the menu entries that depend on the nodes' states. */
-  readonly read?: (nodes: readonly NodeMoment[]) => Partial<LiveReading>;
+  /** Reads the names, menu entries and rows that depend on the end of a window. */
+  readonly read?: (nodes: readonly NodeMoment[], window: Trace) => Partial<LiveReading>;
   /** Returns a hint if a well-formed command makes no sense now. */
   readonly refuse?: (command: Command, nodes: readonly NodeMoment[]) => string | null;
 }
@@ -142,6 +143,21 @@ export interface LiveReading {
   readonly offers: readonly CommandOffer[];
   /** Nodes that run, but are not members of the cluster. */
   readonly spares: readonly NodeId[];
+  /** The states of a lesson's nodes in its own terms. Any other node shows its fields. */
+  readonly rows?: { readonly [node: NodeId]: NodeRow };
+}
+
+export interface NodeRow {
+  /** A few words beside the node in the cluster, or '' to keep the usual ones. */
+  readonly label: string;
+  /** The node's row in the state column, the most important cell first. */
+  readonly cells: readonly RowCell[];
+}
+
+export interface RowCell {
+  readonly text: string;
+  /** `unknown` marks a wait, and `bare` a detail. */
+  readonly color?: 'ok' | 'fail' | 'unknown' | 'bad' | 'bare';
 }
 
 export interface CommandOffer {

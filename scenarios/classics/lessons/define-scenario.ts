@@ -8,15 +8,18 @@ import { ok } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import type { Question, SampledOutcomes } from '../../../sim-core/lesson/question.ts';
 import { withoutRestClaims, type Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { LiveSetup } from '../live/setups.ts';
 
 /**
  * The protocol is described on first use, so loading the family stays cheap.
  * @param sampled the lesson's `outcomes.json`
+ * @param goLive adds the lesson's own settings of the live screen
  */
 export function defineScenario(
   protocol: Protocol,
   lesson: Lesson,
   sampled: SampledOutcomes,
+  goLive?: LiveSetup,
 ): Scenario {
   let scenario: Scenario | undefined;
   const getScenario = (): Scenario => (scenario ??= toScenario(protocol));
@@ -28,18 +31,25 @@ export function defineScenario(
   return {
     lesson,
     question: deferQuestion(getQuestion, sampled),
-    ...deferBuilds(getScenario),
+    ...deferBuilds(getScenario, goLive),
     withParameters(fixed) {
       const built = getScenario().withParameters?.(fixed);
       assert(built !== undefined, 'a protocol takes parameters');
-      return built.ok ? ok({ lesson, fixed, ...deferBuilds(() => built.value) }) : built;
+      return built.ok ? ok({ lesson, fixed, ...deferBuilds(() => built.value, goLive) }) : built;
     },
   };
 }
 
-function deferBuilds(get: () => Scenario): Pick<Scenario, 'build' | 'minimalModel'> {
+function deferBuilds(
+  get: () => Scenario,
+  goLive?: LiveSetup,
+): Pick<Scenario, 'build' | 'minimalModel'> {
   return {
-    build: (...args) => get().build(...args),
+    build(variant, parameters, ...settings) {
+      const cluster = get().build(variant, parameters, ...settings);
+      if (!goLive) return cluster;
+      return { ...cluster, live: { ...cluster.live, ...goLive(variant, parameters, cluster) } };
+    },
     minimalModel(...args) {
       const model = get().minimalModel?.(...args);
       return model ? withoutRestClaims(model) : null;

@@ -13,8 +13,7 @@ const WAIT = 2000;
 const start = (name, variant, seed = 1) => new Session(loadCommanded(name), { variant, seed });
 
 /** Starts on the first seed whose script ends with every claim true. */
-function startAfterScript(name, variant) {
-  const scenario = loadCommanded(name);
+function startAfterScript(name, variant, scenario = loadCommanded(name)) {
   for (let seed = 1; seed < 100; seed++) {
     const session = new Session(scenario, { variant, seed });
     session.do('', WAIT);
@@ -100,7 +99,10 @@ it.each([
 });
 
 it('tells each abort once, although a participant records it again', () => {
-  const session = startAfterScript('classics/two-phase-commit', 'abort-on-timeout');
+  const lesson = loadCommanded('classics/two-phase-commit');
+  // A user's protocol has no commentator.
+  const plain = { ...lesson, build: (...all) => ({ ...lesson.build(...all), live: {} }) };
+  const session = startAfterScript('', 'abort-on-timeout', plain);
   finish(session, ['latency 5 5; P2 vote no; transaction']);
   const told = session.player.view.narration.history.filter(({ at }) => at > WAIT * 1000);
   const aborters = told.flatMap(({ text }) => /^(P\d) aborts/.exec(text)?.[1] ?? []);

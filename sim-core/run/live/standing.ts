@@ -6,7 +6,7 @@ import { getFields } from '../../base/text/fields.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
 
-/** A lesson's window keeps this many calls, drops and executions of each node. */
+/** A lesson's window keeps this many calls, drops, executions and flags of each node. */
 export const MAX_HISTORY = 100;
 
 const TYPES = /^(?:committed|believes|wants|holds|releases|awaits|resumes|drawn)$/;

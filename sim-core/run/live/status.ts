@@ -33,7 +33,7 @@ export function readStatus(trace: Trace, moment: Moment, sources: StatusSources)
     aliases: {},
     offers: [],
     spares: [],
-    ...cluster.live?.read?.(moment.nodes),
+    ...cluster.live?.read?.(moment.nodes, trace),
     nodes,
     messages: moment.inFlight.map((span) => readMessage(trace, span, findArrival(span))),
     commands: listCommands(cluster.nodes),

@@ -13,6 +13,7 @@ import { getItem, getUint } from '../../base/checked.ts';
 import { bisect } from '../../base/lists.ts';
 import type { Instant, Micros } from '../../base/time.ts';
 import type { NarrowArray, StateTable, TraceData } from '../../trace/columns.ts';
+import { readDrawing } from '../../trace/drawings.ts';
 import { EVENT_KINDS, type EventKind } from '../../trace/event.ts';
 import { computeSpans, type Spans } from '../../trace/spans.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
@@ -199,7 +200,7 @@ function listKeptEvents(trace: Trace, spans: Spans): number[] {
   ];
 }
 
-/** Lists each node's standing facts, its last crash, and its latest calls, drops and executions. */
+/** Lists each node's standing facts, last crash, and latest calls, drops, executions and flags. */
 function listLessonEvents(trace: Trace, { operations, intervals }: Spans): number[] {
   const facts = [...trace.data.at.keys()].filter((event) => trace.kind(event) === 'fact');
   return listStandingFacts(trace).flatMap((standing, lane) => {
@@ -212,6 +213,7 @@ function listLessonEvents(trace: Trace, { operations, intervals }: Spans): numbe
       calls.map(({ begun, ended }) => [begun, ended]),
       own.filter((event) => trace.type(event) === 'dropped'),
       own.filter((event) => trace.type(event) === 'executed'),
+      own.filter((event) => readDrawing(trace.event(event))?.shape === 'flag'),
     ].flatMap((events) => events.slice(-MAX_HISTORY).flat());
   });
 }

@@ -16,6 +16,7 @@ export function createLiveStage({ run, moment, ring }: Present, layout: Layout):
   const { trace, spans } = run;
   const talk = getCommunication(trace, spans);
   const reach = `reaches ${layout.sides.length > 2 ? 'all' : 'both'} sides`;
+  const rows = getWindow(trace)?.view.status.rows;
   const looks = listLooks(trace, moment, talk.callers).map((look, lane) => {
     const calls = spans.operations.filter((one) => one.lane === lane);
     const call = calls.find(({ ended }) => ended < 0) ?? calls.sort((a, b) => b.ended - a.ended)[0];
@@ -32,7 +33,9 @@ export function createLiveStage({ run, moment, ring }: Present, layout: Layout):
     const isHalted = ['down', 'paused'].includes(look.caption.condition);
     // The state column shows what a node holds.
     const detail = layout.at[lane]?.isShared ? reach : '';
-    return { ...look, ...own, note: { ...(isHalted ? look : own).note, detail } };
+    const label = rows?.[look.name]?.label;
+    const note: Note = label ? { texts: [label], ink: 'ink' } : own.note;
+    return { ...look, ...own, note: { ...(isHalted ? look.note : note), detail } };
   });
   const hours = ring && layout.dial ? listHours(ring, trace) : [];
   return { trace, spans, talk, layout, moment, event: moment.event, looks, hours };

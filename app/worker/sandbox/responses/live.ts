@@ -119,7 +119,7 @@ function readEpisode(view: unknown): Live.LiveEpisode {
   return { ...episode, trace };
 }
 
-/** A protocol has no aliases, offers or spares. */
+/** A protocol has no aliases, offers, spares or rows. */
 function createStatusSchema(events: number): z.ZodMiniType<Live.LiveStatus> {
   const name = { from: text, to: text, type: text, n: whole, copy: whole };
   const event = integer('it', 0, events - 1);
@@ -127,6 +127,7 @@ function createStatusSchema(events: number): z.ZodMiniType<Live.LiveStatus> {
     aliases: z.object({}),
     offers: emptyList,
     spares: emptyList,
+    rows: z.optional(z.object({})),
     nodes: listOf(node, MAX_ITEMS),
     messages: listOf(
       objectOf<Live.LiveMessage>({ ...name, event, due: z.nullable(whole), isHeld: flag }),

@@ -3,6 +3,9 @@ import { ratio } from '../../../../sim-core/base/random/integers.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
 import { when, type ScriptedFault } from '../../../../sim-core/kernel/schedule/script.ts';
 import { crash, pause, resume, THAT_NODE } from '../../../../sim-core/network/faults.ts';
+import type { CommentedOptions } from '../../../../sim-core/run/live/captions/commentator.ts';
+import { LeaseCommentator } from '../../live/lease.ts';
+import { readLeaseRows } from '../../live/rows.ts';
 import {
   anUpdateIsWritten,
   deadOwnerBlocks,
@@ -100,6 +103,10 @@ function build(variant: string, { lease = 100 }: Parameters, turns: number): Clu
     work: within(10, 30),
     moment: within(1, 2),
   };
+  const live: CommentedOptions = {
+    comment: () => new LeaseCommentator(options.lease),
+    read: readLeaseRows,
+  };
   return {
     nodes: [
       leaseHolder('A', options, timings),
@@ -119,5 +126,6 @@ function build(variant: string, { lease = 100 }: Parameters, turns: number): Clu
       anUpdateIsWritten(),
     ]),
     ends: ms(1500),
+    live,
   };
 }

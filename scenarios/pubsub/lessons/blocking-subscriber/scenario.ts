@@ -3,6 +3,8 @@
  * for how long.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
+import type { CommentedOptions } from '../../../../sim-core/run/live/captions/commentator.ts';
+import { ListenerCommentator } from '../../live/listener.ts';
 import { lastIsHeard } from '../../protocol/claims/claims.ts';
 import { heartbeatNotSent, shutdownHangs } from '../../protocol/claims/health-claims.ts';
 import { listener, monitor, publisher, type Listening } from '../../protocol/index.ts';
@@ -27,6 +29,7 @@ export const scenario: Scenario = {
     const news = parameters['news'] ?? 0;
     // With many messages, M sends the stop request shortly before the last one.
     const shift = ms(Math.max(1000, 100 * news - 120));
+    const live: CommentedOptions = { comment: () => new ListenerCommentator(listening, news) };
     return {
       nodes: [
         publisher('P', { handshake, subscribers: 1, start: 0, news, gap: ms(100) }),
@@ -47,6 +50,7 @@ export const scenario: Scenario = {
       ]),
       // B would run forever if the stop request were lost.
       ends: shift + ms(3000),
+      live,
     };
   },
   whyNoModel: prose`The claim depends on elapsed time: the subscriber must stop within the half

@@ -3,6 +3,8 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
+import type { CommentedOptions } from '../../../../sim-core/run/live/captions/commentator.ts';
+import { StreamCommentator } from '../../live/stream.ts';
 import { LAST_IS_HEARD } from '../../protocol/claims/claim-words.ts';
 import {
   firstMessagesMissed,
@@ -100,6 +102,9 @@ function buildCluster(
   const subscriberNodes = subscribers.map((name) =>
     subscriber(name, { publisher: 'P', reports, start: size.start, work: 0 }),
   );
+  const moral = 'both subscriptions had reached P before it published the first';
+  const stream = { subscribers, news: size.news, moral, forbidsGaps: true };
+  const live: CommentedOptions = { comment: () => new StreamCommentator(stream) };
   return {
     nodes: [
       ...subscriberNodes.slice(0, 1),
@@ -114,5 +119,6 @@ function buildCluster(
       publishingBegins(),
       lastIsHeard(subscribers),
     ]),
+    live,
   };
 }

@@ -3,6 +3,8 @@
  * full queue.
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
+import type { CommentedOptions } from '../../../../sim-core/run/live/captions/commentator.ts';
+import { StreamCommentator } from '../../live/stream.ts';
 import { publisher, subscriber, type Handshake } from '../../protocol/index.ts';
 import {
   FAST_READER_HAS_GAPS,
@@ -94,6 +96,9 @@ function buildCluster(variant: string, { subscribers, news, gap, mark, work }: S
       subscriber(name, { ...common, credit, work: name === 'A' ? Math.min(FAST, work) : work }),
     )
     .toReversed();
+  const moral = onCredit ? 'P kept each message until they asked for it' : '';
+  const stream = { subscribers, news, moral, isOnCredit: onCredit, isBurst: gap === 0 };
+  const live: CommentedOptions = { comment: () => new StreamCommentator(stream) };
   return {
     nodes: [a, publisherNode, b].filter((node) => node !== undefined),
     network: reliableNetwork,
@@ -105,5 +110,6 @@ function buildCluster(variant: string, { subscribers, news, gap, mark, work }: S
       allIsPublished(news),
     ]),
     measures: [publishingTook(news), longestQueue(subscribers, onCredit)],
+    live,
   };
 }

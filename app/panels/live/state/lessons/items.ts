@@ -29,8 +29,9 @@ import {
   listReceived,
   listServerWork,
   listSubscribers,
+  listSubscription,
 } from './queues.ts';
-import { readFields, toValueCell, type NodeSource } from './source.ts';
+import { readFields, toValueCell, WAITING, type NodeSource } from './source.ts';
 import { listEntries, listKeys, listRedisKeys, listSlots, listTables } from './stores.ts';
 import { listAllFields, listBeliefs, listDeclaredValues, listDrawings } from './values.ts';
 
@@ -42,22 +43,37 @@ export function listSources(run: OpenRecording, { nodes }: Moment): NodeSource[]
 
 export function listItems(source: NodeSource): StateCell[] {
   const { run, node } = source;
-  const all = run.trace.data.guide?.words?.isLiteral
-    ? [
-        listDeclaredValues,
-        listDrawings,
-        listHolders,
-        listWaiters,
-        listCalls,
-        listAllFields,
-      ].flatMap((list) => list(source))
-    : listFamilyItems(source);
+  const isProtocol = run.trace.data.guide?.words?.isLiteral;
+  const all = listOwnItems(source) ?? (isProtocol ? listProtocolItems : listFamilyItems)(source);
   const cells = all.filter((cell) => all.find(({ text }) => text === cell.text) === cell);
   if (!node.down) return cells;
   return [
     { text: cells.length > 0 ? 'down, on disk:' : 'down', brief: 'down', color: 'bad' },
     ...cells,
   ];
+}
+
+/** Returns null unless the lesson has worded the node's state itself. */
+function listOwnItems(source: NodeSource): StateCell[] | null {
+  const row = getWindow(source.run.trace)?.view.status.rows?.[source.node.name];
+  const cells = row?.cells.map((cell) =>
+    cell.color === 'unknown' ? { ...cell, ...WAITING } : cell,
+  );
+  const calls = listCalls(source);
+  if (!cells) return null;
+  return calls.some(({ isDashed }) => isDashed) ? [...calls, ...cells] : [...cells, ...calls];
+}
+
+function listProtocolItems(source: NodeSource): StateCell[] {
+  const lists = [
+    listDeclaredValues,
+    listDrawings,
+    listHolders,
+    listWaiters,
+    listCalls,
+    listAllFields,
+  ];
+  return lists.flatMap((list) => list(source));
 }
 
 function listFamilyItems(source: NodeSource): StateCell[] {
@@ -116,8 +132,8 @@ function listTable(source: NodeSource, table: StateTableSpec): StateCell[] {
       return [...listCaches(source), ...listConditions(source, table.part)];
     case 'sockets': {
       // Every MARO proxy has a publisher and a subscriber, and its peers say more.
-      const news = listPeers(source).length > 0 ? [] : [listReceived, listSubscribers];
-      return [listQueues, ...news, listServerWork].flatMap((list) => list(source));
+      const news = listPeers(source).length > 0 ? [] : [listSubscription, listSubscribers];
+      return [listReceived, listQueues, ...news, listServerWork].flatMap((list) => list(source));
     }
     case 'rows': {
       const rows = readFields(source, table.part)[table.field];

@@ -18,7 +18,12 @@ import { MINOR, readFields, toListCell, WAITING, type NodeSource } from './sourc
 const SOCKET = {
   type: 'string',
   pipes: [
-    { peer: 'string', topics: ['string'], out: [{ as: 'string' }], inbox: [{ as: 'string' }] },
+    {
+      peer: 'string',
+      topics: ['string'],
+      out: [{ as: 'string' }],
+      inbox: [{ as: 'string', body: 'json' }],
+    },
   ],
 } satisfies Shape<ZmqSocket>;
 
@@ -38,27 +43,46 @@ export function listQueues(source: NodeSource): StateCell[] {
   const toName = ({ as }: { readonly as: string }): string =>
     getOwn(trace.data.guide?.words?.messages ?? {}, as) || as;
   const pipes = listSockets(source).flatMap((socket) => socket.pipes);
-  // MARO caches a message that no call waits for.
-  const drops = getDrops(trace).filter(
-    ({ event, why }) => why !== 'no call' && trace.lane(event) === source.lane,
-  ).length;
+  const inbox = pipes.flatMap((pipe) => pipe.inbox);
+  const numbers = inbox.flatMap(({ as, body }) => (as === 'news' ? Number(body) : []));
   return [
-    ...toListCell(
-      'unread:',
-      pipes.flatMap(({ inbox }) => inbox.map(toName)),
-      WAITING,
-    ),
+    ...toListCell('unread:', numbers.length > 0 ? toRanges(numbers) : inbox.map(toName), WAITING),
     ...toListCell(
       'queued for',
       pipes.flatMap(({ out, peer }) => out.map(() => getNode(peer))),
       WAITING,
     ),
-    ...toListCell(
-      'dropped',
-      drops === 0 ? [] : [drops < MAX_HISTORY ? `${drops}` : `${MAX_HISTORY} or more`],
-      { color: 'bad' },
-    ),
+    ...listDrops(source),
   ];
+}
+
+/** Counts the drops of the whole run by receiver: `dropped 14 for A, 8 for B`. */
+function listDrops({ run: { trace }, lane }: NodeSource): StateCell[] {
+  const own = getDrops(trace).filter(({ event }) => trace.lane(event) === lane);
+  // MARO caches a message that no call waits for.
+  const drops = own.filter(({ why }) => why !== 'no call');
+  const receivers = Map.groupBy(
+    drops,
+    ({ to }) => trace.nodes.find(({ name }) => name === getNode(to))?.name,
+  );
+  // A window may have left out the earlier drops.
+  const label = own.length < MAX_HISTORY ? 'dropped' : 'lately dropped';
+  const counts = [...receivers]
+    .toSorted(([a = ''], [b = '']) => a.localeCompare(b))
+    .map(([name, { length }]) => (name ? `${length} for ${name}` : `${length}`));
+  return toListCell(label, counts, { color: 'bad' });
+}
+
+/** Says whether a subscriber's subscription has reached a publisher. */
+export function listSubscription(source: NodeSource): StateCell[] {
+  const { run, node } = source;
+  if (node.down || !listSockets(source).some(({ type }) => type === 'SUB')) return [];
+  const isKnown = run
+    .momentAt(run.trace.length - 1)
+    .nodes.flatMap((other) => listSockets({ ...source, node: other }))
+    .flatMap(({ type, pipes }) => (type.endsWith('PUB') ? pipes : []))
+    .some(({ peer, topics }) => getNode(peer) === node.name && topics.length > 0);
+  return [isKnown ? { text: 'subscribed', ...MINOR } : { text: 'not subscribed', ...WAITING }];
 }
 
 /** Lists the peers whose subscription has reached a publisher. */
@@ -74,17 +98,22 @@ export function listSubscribers(source: NodeSource): StateCell[] {
 
 /** Lists the numbers of the messages that a subscriber has received: `got 1–6, 9`. */
 export function listReceived(source: NodeSource): StateCell[] {
-  if (!listSockets(source).some(({ type }) => type === 'SUB')) return [];
+  if (!source.node.state?.parts.some(({ name }) => name === 'subscriber')) return [];
   const calls = source.run.spans.operations.filter(({ lane }) => lane === source.lane);
   const numbers = calls
     .slice(-MAX_HISTORY)
     .flatMap(({ value }) => (typeof value === 'number' ? value : []));
+  const label = calls.length < MAX_HISTORY ? 'got' : 'lately got';
+  if (numbers.length === 0 && label === 'got') return [{ text: 'got nothing', ...MINOR }];
+  return toListCell(label, toRanges(numbers), { color: 'ok' });
+}
+
+function toRanges(numbers: readonly number[]): string[] {
   const starts = numbers.filter((number, index) => numbers[index - 1] !== number - 1);
   const ends = numbers.filter((number, index) => numbers[index + 1] !== number + 1);
-  const ranges = starts.map((start, index) =>
+  return starts.map((start, index) =>
     start === ends[index] ? `${start}` : `${start}–${ends[index]}`,
   );
-  return toListCell(calls.length < MAX_HISTORY ? 'got' : 'lately got', ranges, { color: 'ok' });
 }
 
 const SERVER = { job: { client: 'string' }, effects: 'number?' } satisfies Shape<RpcServer>;
