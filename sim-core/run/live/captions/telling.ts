@@ -54,7 +54,7 @@ export interface ScriptNarrator extends Narrator {
   see(event: TraceEvent, entered?: readonly string[]): boolean;
   /** Returns all captions of the instant, given its actions and findings. */
   tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[];
-  /** Returns the outcome if it stands now, or becomes due before the next instant. */
+  /** Returns the outcome if it stands and has changed, or becomes due before the next instant. */
   planOutcome(instant: Instant): TimedOutcome | null;
   /** Lets the outcome stand until there is news. Returns false if it stood already. */
   beginOutcome(): boolean;

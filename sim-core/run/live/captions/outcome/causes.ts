@@ -1,12 +1,10 @@
 /** Causes of an outcome: the message that a node lacks, and the faults of the run. */
 import { count } from '../../../../base/text/format.ts';
-import type { NodeId } from '../../../../base/names.ts';
 import { asPartition, separates } from '../../../../network/partitions.ts';
 import type { TraceEvent } from '../../../../trace/event.ts';
 import { stateFault } from '../../../../trace/faults/descriptors.ts';
 import type { Scene } from '../narrator.ts';
 import { describeAbsence, nameNode, nameNodes } from '../node-words.ts';
-import { quoteMessage } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -35,7 +33,10 @@ export function findObstacle(
   ledger: Ledger,
   telling: Telling,
 ): Obstacle | null {
-  const fates = ledger.stops.all.flatMap(({ last }) => (last.cause > since ? last : []));
+  const fates = ledger.stops.all.flatMap(({ first, last }) => {
+    const isOfCall = request !== '' && last.request === request;
+    return (isOfCall ? [last] : [first, last]).find(({ cause }) => cause > since) ?? [];
+  });
   const isOwn = (event: TraceEvent) => Number(request !== '' && event.request === request);
   fates.sort((a, b) => isOwn(a) - isOwn(b) || a.cause - b.cause);
   const reached = new Set([start]);
@@ -67,7 +68,7 @@ export function findFirstStop(ledger: Ledger, telling: Telling): Statement[] {
 function describeStop(fate: TraceEvent, ledger: Ledger, telling: Telling): Statement {
   const { kind, why, node, peer, cause, index } = fate;
   const { scene } = telling;
-  const own = nameMessage(peer, cause, telling);
+  const own = ledger.nameMessage(peer, cause);
   const message = `${own} to ${nameNode(node)}`;
   const say = (text: string, ...faults: (TraceEvent | undefined)[]): Statement => {
     return { text, events: [cause, index, ...faults.flatMap((one) => one?.index ?? [])] };
@@ -129,16 +130,15 @@ export function listFaults(
 export function describeLastExchange(
   { node, index }: TraceEvent,
   ledger: Ledger,
-  telling: Telling,
 ): Statement | null {
   const heard = [...(ledger.received.get(node)?.values() ?? [])].at(-1);
   const [send] = ledger.stops.listUnanswered(node).sort((a, b) => b.index - a.index);
   if (send && send.index > Math.max(index, heard?.index ?? 0)) {
-    const text = `${nameNode(send.peer)} has not answered ${nameMessage(node, send.index, telling)}.`;
+    const text = `${nameNode(send.peer)} has not answered ${ledger.nameMessage(node, send.index)}.`;
     return { text, events: [send.index] };
   }
   if (!heard || heard.index < index) return null;
-  const message = nameMessage(heard.peer, heard.cause, telling);
+  const message = ledger.nameMessage(heard.peer, heard.cause);
   return { text: `${nameNode(node)} last received ${message}.`, events: [heard.cause] };
 }
 
@@ -154,19 +154,13 @@ function describeSilence(send: TraceEvent, ledger: Ledger, telling: Telling): St
   const absence = describeAbsence(scene, peer, node);
   const crash = ledger.crashes.get(peer);
   if (absence === '' && (!crash || crash.index < index)) return null;
-  const message = nameMessage(node, index, telling);
+  const message = ledger.nameMessage(node, index);
   const status = absence === '' ? 'down' : scene.getStatus(peer);
   const stop = { up: undefined, down: crash, paused: ledger.pauses.get(peer) }[status];
   const cuts = ledger.partitions.filter(({ data }) => separates(asPartition(data), node, peer));
   const events = [send, ...(stop ? [stop] : []), ...cuts].map((one) => one.index);
   const state = absence === '' ? 'crashed before it' : `is ${absence}, and has not`;
   return { text: `${nameNode(peer)} ${state} answered ${message}.`, events };
-}
-
-/** "A’s “get car”" */
-function nameMessage(sender: NodeId, send: number, telling: Telling): string {
-  const name = quoteMessage(send, telling);
-  return name.startsWith(`“${sender}’s `) ? name : `${nameNode(sender)}’s ${name}`;
 }
 
 function describeNodes(

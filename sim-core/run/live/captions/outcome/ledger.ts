@@ -3,9 +3,11 @@ import { getOrAdd } from '../../../../base/get-or-add.ts';
 import { getFields } from '../../../../base/text/fields.ts';
 import type { NodeId } from '../../../../base/names.ts';
 import { WaitForGraph } from '../../../../checkers/waiting/wait-for.ts';
+import type { NodeSpec } from '../../../../kernel/parts/part.ts';
 import type { TraceEvent } from '../../../../trace/event.ts';
 import type { Call } from '../narrator.ts';
-import { tellFact } from '../tell-nodes.ts';
+import { nameNode } from '../node-words.ts';
+import { quoteMessage, tellFact } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
 import { Stops } from './stops.ts';
 
@@ -41,13 +43,27 @@ export class Ledger {
   /** By node and receiver: the index of the latest message. */
   readonly sent = new Map<NodeId, Map<NodeId, number>>();
 
-  constructor(private readonly telling: Telling) {
+  /** By the index of a message: its name. */
+  private readonly names = new Map<number, string>();
+
+  constructor(
+    private readonly telling: Telling,
+    readonly nodes: readonly Pick<NodeSpec, 'name' | 'group'>[],
+  ) {
     this.stops = new Stops(telling);
   }
 
   /** True for an operation that a node repeats for as long as it runs, such as `receive`. */
   isRoutine({ name, command }: Call): boolean {
     return !command && this.telling.guide.steps?.routine?.includes(name) === true;
+  }
+
+  /** "A’s “get car”". Naming is slow, and an outcome is worded at every instant. */
+  nameMessage(sender: NodeId, send: number): string {
+    return getOrAdd(this.names, send, () => {
+      const name = quoteMessage(send, this.telling);
+      return name.startsWith(`“${sender}’s `) ? name : `${nameNode(sender)}’s ${name}`;
+    });
   }
 
   /** Returns the `leads` fact of the latest leader that is up. */

@@ -48,6 +48,7 @@ export class Outcomes {
   /** By claim: the latest finding. The latest of all comes last. */
   private readonly findings = new Map<string, ToldFinding & Pick<Draft, 'tone'>>();
   private baseline: Baseline | undefined;
+  private planned: Summary | undefined;
   private latest: Draft | null = null;
   private newsAt: Micros = 0;
   private commandAt: Micros | null = null;
@@ -58,7 +59,7 @@ export class Outcomes {
     private readonly sources: OutcomeSources,
     private readonly telling: Telling,
   ) {
-    this.ledger = new Ledger(telling);
+    this.ledger = new Ledger(telling, sources.prepared.cluster.nodes);
   }
 
   /** Notes the captions of an instant that are no repeats. */
@@ -83,16 +84,21 @@ export class Outcomes {
     }
   }
 
-  /** Returns the outcome if it stands now, or becomes due before the run's next instant. */
+  /** Returns the outcome if it stands and has changed, or becomes due before the run's next instant. */
   plan(instant: Instant): TimedOutcome | null {
     const { now, next, isAtRest } = instant;
-    if (this.isStanding) return this.toTimed(this.summarise(instant, now), now);
+    if (this.isStanding) {
+      const summary = this.summarise(instant, now);
+      const { text, reason, stall } = this.planned ?? {};
+      const isSame = summary.text === text && summary.reason === reason && summary.stall === stall;
+      return isSame ? null : this.planAt(summary, now);
+    }
     for (const at of this.listDueTimes(instant).filter((time) => time < next)) {
       const hasSettled = isAtRest || this.isOver(at);
       if (!hasSettled && this.sources.script.isUnfolding) continue;
       const summary = this.summarise(instant, at);
       if (summary.isPlain ? hasSettled && this.needsResult(summary) : !this.isTold(summary))
-        return this.toTimed(summary, at);
+        return this.planAt(summary, at);
       if (at === now) this.askedAt = now;
     }
     return null;
@@ -172,7 +178,9 @@ export class Outcomes {
     return summarise(state, this.ledger, this.telling);
   }
 
-  private toTimed({ text, reason, events, stall, isPlain }: Summary, at: Micros): TimedOutcome {
+  private planAt(summary: Summary, at: Micros): TimedOutcome {
+    const { text, reason, events, stall, isPlain } = summary;
+    this.planned = summary;
     const findings = isPlain ? [] : [...this.findings];
     const [claim, finding] =
       findings.findLast(([, one]) => one.isViolation) ?? findings.at(-1) ?? [];

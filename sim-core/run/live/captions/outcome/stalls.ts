@@ -102,7 +102,7 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
   if (!first) return null;
   const isPaused = scene.getStatus(first.node) === 'paused';
   const { obstacle } = stuck.find((one) => one.obstacle) ?? {};
-  const hints = isPaused ? [] : [describeLastExchange(first.begin, ledger, telling) ?? []].flat();
+  const hints = isPaused ? [] : [describeLastExchange(first.begin, ledger) ?? []].flat();
   const causes = obstacle ? [obstacle] : [...findFirstStop(ledger, telling), ...hints];
   const isOne = calls.length === 1;
   const stopped = isOne ? 'is stuck' : 'are stuck';
@@ -123,7 +123,7 @@ function describeMinority(ledger: Ledger, telling: Telling): Statement[] {
   const leader = ledger.findLeader();
   if (!leader) return [];
   const { node, index } = leader;
-  const { nodes } = telling.openTrace();
+  const { nodes } = ledger;
   const { group } = nodes.find(({ name }) => name === node) ?? {};
   const members = nodes.filter((one) => {
     const isPeer = (ledger.sent.get(node)?.get(one.name) ?? -1) > index && one.group === group;
