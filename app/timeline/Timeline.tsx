@@ -21,6 +21,7 @@ import { LaneHeads } from './LaneHeads.tsx';
 import { getTimeScale } from '../model/axis/time-scale.ts';
 import type { Scene } from './scene.ts';
 import { computeMinHeight } from './plot/plot.ts';
+import { describeCuts } from './marks/partitions.ts';
 import { Surface } from './Surface.tsx';
 import { getNotes } from './plot/notes.ts';
 import { getTraceIndex } from '../model/trace-index/trace-index.ts';
@@ -54,7 +55,13 @@ export function Timeline(props: TimelineProps) {
       {scene && props.above?.(scene.plot)}
       <div ref={scroller} className={styles.scroller} onScroll={onScroll}>
         <div ref={plot} className={isSticky ? styles.sticky : styles.sheet} style={{ minHeight }}>
-          {scene && <Surface {...props} scene={scene} title={describeDiagram(props)} />}
+          {scene && (
+            <Surface
+              {...props}
+              scene={scene}
+              title={describeDiagram(props) + describeCuts(scene)}
+            />
+          )}
           {scene && (
             <LaneHeads {...props} scene={scene} arrangement={arrangement} onReveal={reveal} />
           )}

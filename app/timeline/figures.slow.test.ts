@@ -227,7 +227,7 @@ it('draws the votes that win an election in front of those that lose one', () =>
   expect(votes.length).toBeGreaterThanOrEqual(2);
 });
 
-it('folds a figure of thousands of events, and keeps a stub clear of a partition', () => {
+it('folds a figure of thousands of events', () => {
   const run = openEdited('raft/partial-partition', 'steps-down', 4711, [
     'S3',
     'S2',
@@ -235,9 +235,6 @@ it('folds a figure of thousands of events, and keeps a stub clear of a partition
     200,
   ]);
   expect(draw(run).leftOut).toMatch(/^\d+ messages folded[^;]*$/);
-  const { arrows, partitions } = drawFrames(run).at(-1);
-  const tip = arrows.find(({ end }) => end === 'underway').points.at(-1);
-  expect(partitions.at(-1).top - tip.y).toBeGreaterThan(10);
 });
 
 it('opens on the edit that prevents something from ever happening', () => {
@@ -262,9 +259,10 @@ it('draws the release that ends a lock’s band', () => {
   expect(arrows.map(({ label }) => label?.text)).toContain('released');
 });
 
-it('draws one strip for a partition of distant lanes, and counts only the losses there', () => {
-  const { arrows, partitions } = draw(openShrunk('raft/partial-partition', 'votes-refused', 6094));
-  expect(partitions).toHaveLength(1);
+it('marks one lane for a cut between distant lanes, and counts only the losses there', () => {
+  const scene = draw(openShrunk('raft/partial-partition', 'votes-refused', 6094));
+  const { arrows, partitions, cuts } = scene;
+  expect([partitions.length, cuts.length]).toEqual([0, 1]);
   expect(arrows.map(({ repeats }) => repeats?.note)).toContain('1 of 4 lost');
 });
 
@@ -321,14 +319,13 @@ it.each([
 });
 
 it('stops a frame’s messages in flight at the partition that blocks them', () => {
-  const run = open('raft/partial-partition', 'votes-refused', 6948);
-  const frame = openFrame(run, getFrames(run).at(-1));
+  const run = open('raft/read-token-reuse', 'named-by-the-caller', 1);
+  const frame = openFrame(run, getFrames(run)[2]);
   const figure = getFigure(frame.trace);
   setFigure(frame.trace, () => ({ ...figure, frame: { ...figure.frame, inFlight: figure.near } }));
-  const { arrows, plot } = draw(run, frame);
+  const { arrows, partitions } = draw(run, frame);
   const ends = arrows.filter(({ end }) => end === 'underway').map(({ points }) => points.at(-1).y);
-  expect(ends).toHaveLength(2);
-  expect(Math.min(...ends)).toBeGreaterThan(plot.rows.find(({ name }) => name === 'S2').y);
+  expect(ends).toEqual([partitions[0].bottom + 5, partitions[0].bottom + 5]);
 });
 
 it('draws the requests of an earlier candidate as stubs while they are in flight', () => {

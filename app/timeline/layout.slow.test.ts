@@ -34,7 +34,7 @@ it('leaves a gap in a crashed node’s lane and labels network faults', async ()
     'lost',
     'connection reset',
     'reconnected',
-    'partition',
+    'cut links',
     'crash',
     'restart',
     'paused',
@@ -270,6 +270,19 @@ it('ends a lost message at the partition that was active at the time', () => {
   const end = arrows[0]?.points.at(-1)?.y;
   expect(end).toBeGreaterThan(third!.y);
   expect(end).toBeLessThan(fourth!.y);
+});
+
+it('keeps the stub of an undelivered message clear of a partition', () => {
+  const trace = buildTrace(
+    ['S1', 'S2', 'S3', 'S4'],
+    [
+      { ms: 0, kind: 'partition', data: { type: 'isolate', node: 'S4' } },
+      { ms: 30, kind: 'send', node: 'S3', peer: 'S4', type: 'ask' },
+      { ms: 50, kind: 'note', data: 'the end' },
+    ],
+  );
+  const { arrows, partitions } = scene(buildIndex(trace));
+  expect(partitions[0]!.top - arrows[0]!.points.at(-1)!.y).toBeGreaterThan(10);
 });
 
 it('draws a delayed message waiting just short of its receiver', () => {

@@ -57,6 +57,7 @@ export const LEGEND_ORDER: readonly string[] = [
   'observed',
   'compressed',
   'wall',
+  'cut',
   'crash',
   'restart',
   'paused',

@@ -13,6 +13,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.lanes.paint,
   MARKS.previousRun.paint,
   // Intervals: on the lanes, between them and above them.
+  MARKS.cuts.paint,
   MARKS.bands.paint,
   MARKS.held.paint,
   MARKS.bands.paintBlocked,
@@ -64,6 +65,8 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.outages.paintWords,
   MARKS.faults.paintWords,
   MARKS.partitions.paintWords,
+  MARKS.partitionCaptions.paint,
+  MARKS.cuts.paintWords,
   MARKS.arrows.paintWords,
   MARKS.bars.paintWords,
   MARKS.spanBars.paintWords,

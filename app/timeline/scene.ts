@@ -47,7 +47,8 @@ import { captions, steps } from './marks/steps.ts';
 import { timeouts } from './marks/lane/timeouts.ts';
 import { ticks } from './marks/axis/ticks.ts';
 import { verdictRoom, verdicts } from './marks/verdicts.ts';
-import { partitions } from './marks/partitions.ts';
+import { partitionCaptions, partitions } from './marks/partitions.ts';
+import { cuts } from './marks/cuts.ts';
 import { works } from './marks/lane/busy.ts';
 import { waits } from './marks/waits.ts';
 
@@ -79,6 +80,8 @@ export const MARKS = {
   faults,
   outages,
   partitions,
+  partitionCaptions,
+  cuts,
   inbox,
   holdings,
   leases,

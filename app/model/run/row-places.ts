@@ -2,7 +2,7 @@
  * The heights of the live screen's rows and partitions. The cluster, the timeline and the
  * state all read them here, so that a partition is one straight line through the three.
  */
-import { pairs, sum } from 'd3-array';
+import { cross, pairs, sum } from 'd3-array';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
@@ -27,6 +27,19 @@ const SIDE_MARGIN = 0.45;
 /** Places the rows of a live run's present in a cell of this height. */
 export function placeLiveRows(run: OpenRecording, height: number): RowPlaces {
   return placeRows(listLiveRows(run), height);
+}
+
+/** The state column has a strip only where the timeline has one, so no client may pass it. */
+export function placeStateRows(run: OpenRecording, height: number): RowPlaces {
+  const { trace, momentAt } = run;
+  const moment = momentAt(trace.length - 1);
+  const sides = listLiveRows(run);
+  const { rows, dividers } = placeRows(sides, height);
+  const isWall = (_: number, index: number): boolean =>
+    cross(sides.slice(0, index + 1).flat(), sides.slice(index + 1).flat()).every(
+      ([a, b]) => isCut(trace, moment, a, b) && isCut(trace, moment, b, a),
+    );
+  return { rows, dividers: dividers.filter(isWall) };
 }
 
 const orders = new WeakMap<Trace, Sides>();

@@ -12,7 +12,7 @@ import { getWindow } from '../axis/window.ts';
 export type Sides = readonly (readonly number[])[];
 
 export interface Split {
-  /** Two or more, or none. The side with the most servers is first. A spare is on no side. */
+  /** Two or more, or none. The side with the most servers is usually first. A spare is on none. */
   readonly sides: Sides;
   /** The clients that reach every side, and are on none. */
   readonly shared: readonly number[];
@@ -27,7 +27,7 @@ export function findSplit(
   outsiders: readonly number[] = [],
 ): Split {
   if (moment.partitions.length === 0) return NO_SPLIT;
-  const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
+  const { spares = [], callers = [], wiring = [], isLesson } = getWindow(trace) ?? {};
   const lanes = [...trace.nodes.keys()].filter((lane) => !spares.includes(lane));
   const isServer = (lane: number): boolean =>
     !callers.includes(lane) && trace.nodes[lane]?.group !== 'clients';
@@ -50,7 +50,18 @@ export function findSplit(
   const shared = omitted.filter((lane) => !sides.flat().includes(lane));
   // A line that also separates clients has no free end. It can only pass through one client.
   const hasFreeEnd = sides.flat().every(isServer);
-  return hasFreeEnd || shared.length <= (sides.length === 2 ? 1 : 0) ? { sides, shared } : NO_SPLIT;
+  if (!hasFreeEnd && shared.length > (sides.length === 2 ? 1 : 0)) return NO_SPLIT;
+  return { sides: isLesson ? keepLaneOrder(trace, sides) : sides, shared };
+}
+
+/** A lesson's rows stay in place if its sides already lie one above the other. */
+function keepLaneOrder({ data, nodes }: Trace, sides: Sides): Sides {
+  const order = data.laneOrder ?? [...nodes.keys()];
+  const own = order.map((lane) => sides.find((side) => side.includes(lane)));
+  const runs = own.filter((side, index) => side !== own[index - 1]);
+  return runs.length === sides.length && !own.includes(undefined)
+    ? runs.filter((side) => side !== undefined)
+    : sides;
 }
 
 /** Lists the sides for a table, in which a client that reaches every side joins the first. */

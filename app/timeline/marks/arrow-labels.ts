@@ -356,7 +356,7 @@ export function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<strin
       findCovered(drawing, box) !== 'box';
     return isClear ? placer.restore(one, 'words') : null;
   };
-  // The strip of a partition, the box of an outage and a caption explain their losses.
+  // The mark of a partition, the box of an outage and a caption explain their losses.
   const isTold = steps.layOut(drawing).some(({ step, caption }) => caption && step.event === until);
   if (isTold && arrow.isEdited && end === 'lost') return null;
   const isEvident = end === 'lost' && (isTold || ['down', 'partition'].includes(why));

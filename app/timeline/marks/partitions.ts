@@ -1,27 +1,13 @@
-/** Partitions, drawn for their duration as hatched strips between the lanes that they separate. */
-import { pairs } from 'd3-array';
+/** Partitions, drawn as hatched strips for as long as they separate the lanes above and below. */
+import { groups } from 'd3-array';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
+import { formatRoundedTime } from '../../../sim-core/base/time.ts';
 import { asPartition } from '../../../sim-core/spec/spec.ts';
-import {
-  fillBox,
-  fillPath,
-  hatch,
-  strokePath,
-  drawLabel,
-  type Brush,
-} from '../../model/canvas/brush.ts';
+import { fillBox, hatch, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import {
-  between,
-  boxAround,
-  contains,
-  line,
-  type Box,
-  type Label,
-  type Point,
-} from '../../model/canvas/geometry.ts';
+import { contains, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { findFirst, labelBox, CHARACTER_WIDTH } from '../../model/canvas/label-placer.ts';
@@ -29,20 +15,13 @@ import { getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
 import { placeAlongBox } from './placement/box-labels.ts';
 import { listClearSpots } from './placement/clear-spots.ts';
 import { shorten } from '../../model/text/shorten.ts';
-import type { Arrows } from './arrows.ts';
+import type { CutMark } from './cuts.ts';
 
-export interface PartitionMark extends Box {
+export interface PartitionMark extends Box, Pick<CutMark, 'from' | 'until' | 'isHealed'> {
   readonly event: number;
-  /** The blocked direction. */
-  readonly blocks: PartitionStrip['blocks'];
+  /** Who cannot reach whom. */
+  readonly sentence: string;
   readonly label: Label | null;
-  /** Height of the arrowheads of a one-way partition. */
-  readonly head: number;
-  /**
-   * True for the strip between a live run's sides. It is opaque, because several partitions may
-   * form it.
-   */
-  readonly isDivider?: boolean;
 }
 
 interface PartitionLayer {
@@ -52,43 +31,34 @@ interface PartitionLayer {
 export const partitions = {
   /** A partition with several strips is labelled once, at the first strip with space. */
   layOut(drawing: Drawing): readonly PartitionMark[] {
-    const strips = getStrips(drawing);
-    if (drawing.plot.partitionCaption !== null)
-      return block(drawing, layOutCaptioned(drawing, strips));
-    const named = new Set<string>();
-    const marks = strips.map(({ partition, blocks, left, right, top, bottom }) => {
-      const box = { left, right, top, bottom };
-      const mark = { ...box, event: partition.started, blocks, head: 6, label: null };
-      // A random fault may repeat a partition that has not healed.
-      const id = JSON.stringify([partition.wall, partition.healed]);
-      if (drawing.furniture === 'bare' || named.has(id)) return mark;
-      if (named.size >= MAX_LABELS && drawing.plot.timeScale.axis === 'story') return mark;
-      const label = placeLabel(drawing, partition.wall, mark);
-      if (label) named.add(id);
+    const { plot, furniture, placer } = drawing;
+    const hasLabels = furniture === 'whole' && plot.partitionCaption === null && !plot.isLive;
+    const named = new Set<number>();
+    const marks = getStrips(drawing).map((strip) => {
+      const mark = toMark(drawing, strip);
+      if (!hasLabels || named.has(mark.event)) return mark;
+      if (named.size >= MAX_LABELS && plot.timeScale.axis === 'story') return mark;
+      const label = placeLabel(drawing, strip);
+      if (label) named.add(mark.event);
       return { ...mark, label };
     });
-    return block(drawing, marks);
+    for (const mark of marks) placer.block(mark);
+    return marks;
   },
 
-  paint(brush: Brush, { partitions, arrows }: PartitionLayer & Arrows, palette: Palette): void {
+  paint(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
     const pen = { color: palette.wall, width: 1.4 };
     for (const partition of partitions) {
-      const { left, right, top, bottom, blocks } = partition;
-      if (partition.isDivider) fillBox(brush, partition, palette.paper);
+      const { left, right, top, bottom, label } = partition;
       hatch(brush, partition, pen, 6);
-      const sides = blocks === 'down' ? [top] : blocks === 'up' ? [bottom] : [top, bottom];
-      for (const y of sides) strokePath(brush, line(left, y, right, y), pen);
-      if (blocks !== 'both') paintDirection(brush, partition, palette);
-      if (arrows.length <= MAX_GAPS) paintGaps(brush, partition, { arrows }, palette);
-    }
-    for (const { label, top, bottom } of partitions)
+      for (const y of [top, bottom]) strokePath(brush, line(left, y, right, y), pen);
       if (label && top < label.y && label.y < bottom)
         fillBox(brush, labelBox(label.text, 'words', label), palette.paper);
+    }
   },
 
   paintWords(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
-    const style = { face: 'words', color: palette.wall, halo: palette.paper } as const;
-    for (const { label } of partitions) drawLabel(brush, label, style);
+    for (const { label } of partitions) paintLabel(brush, label, palette);
   },
 
   eventAt({ partitions }: PartitionLayer, point: Point): number | null {
@@ -107,19 +77,45 @@ export const partitions = {
   ] satisfies readonly LegendEntry<PartitionLayer>[],
 };
 
-/** Among more arrows, gaps would leave little of a strip. */
-const MAX_GAPS = 40;
-const GAP_WIDTH = 10;
+/**
+ * The caption line of a recording, whose lanes have no room for text between them. Partitions that
+ * begin together share one label.
+ */
+export const partitionCaptions = {
+  layOut({ plot, placer, traceIndex: { trace, spans } }: Drawing): readonly Label[] {
+    const { partitionCaption: y, visible, area } = plot;
+    if (y === null) return [];
+    const inView = spans.partitions.filter(({ started, healed }) => {
+      return trace.at(started) <= visible.until && (healed < 0 || trace.at(healed) >= visible.from);
+    });
+    const starts = groups(inView, ({ started }) => trace.at(started));
+    return starts.flatMap(([start, together], index) => {
+      const x = Math.max(plot.x(start), area.left) + 2;
+      const end = Math.min(area.right, plot.x(starts[index + 1]?.[0] ?? visible.until));
+      const length = Math.floor((end - x - 12) / CHARACTER_WIDTH);
+      if (length < MIN_CAPTION) return [];
+      const whole = describePartitions(together, 'whole');
+      const text =
+        whole.length > length ? shorten(describePartitions(together, 'brief'), length) : whole;
+      return placer.place(text, 'words', { x, y, align: 'left' }) ?? [];
+    });
+  },
 
-/** Opens a strip for the messages that only pass it, between nodes that it does not separate. */
-function paintGaps(brush: Brush, strip: Box, { arrows }: Arrows, palette: Palette): void {
-  const y = (strip.top + strip.bottom) / 2;
-  for (const [a, b] of arrows.flatMap(({ points, end }) => (end === 'head' ? pairs(points) : []))) {
-    if ((a.y - y) * (b.y - y) >= 0) continue;
-    const middle = between(a, b, (y - a.y) / (b.y - a.y));
-    if (contains(strip, middle))
-      fillBox(brush, boxAround(middle, GAP_WIDTH, strip.bottom - strip.top + 2), palette.paper);
-  }
+  paint(brush: Brush, scene: { partitionCaptions: readonly Label[] }, palette: Palette): void {
+    for (const label of scene.partitionCaptions) paintLabel(brush, label, palette);
+  },
+};
+
+/** Tells a screen reader the latest strips and cut links in view. Each sentence follows a space. */
+export function describeCuts(scene: PartitionLayer & { cuts: readonly CutMark[] }): string {
+  return [...scene.partitions, ...scene.cuts]
+    .sort((a, b) => a.from - b.from)
+    .slice(-MAX_LABELS)
+    .map(({ sentence, from, until, isHealed }) => {
+      const end = isHealed ? `to ${formatRoundedTime(until, from)}` : 'on';
+      return ` From ${formatRoundedTime(from, until)} ${end}, ${sentence}.`;
+    })
+    .join('');
 }
 
 /** On the Elastic axis, further partitions leave the room to the messages' labels. */
@@ -127,77 +123,63 @@ const MAX_LABELS = 4;
 /** A caption of fewer characters would say nothing. */
 const MIN_CAPTION = 10;
 
-/**
- * Lays out a recording's partitions, whose lanes have no room for text between them. Partitions
- * that begin together share one label in the caption line, and one strip per gap.
- */
-function layOutCaptioned(drawing: Drawing, strips: readonly PartitionStrip[]): PartitionMark[] {
-  const { plot, placer } = drawing;
-  const starts = [...new Set(strips.map(({ from }) => from))];
-  return starts.flatMap((start, i) => {
-    const together = strips.filter(({ from }) => from === start);
-    const x = Math.max(plot.x(start), plot.area.left) + 2;
-    const end = Math.min(plot.area.right, plot.x(starts[i + 1] ?? plot.visible.until));
-    const length = Math.floor((end - x - 12) / CHARACTER_WIDTH);
-    const describeAll = (form: LabelForm): string => {
-      const labels = together.map(({ partition }) => describePartition(partition.wall, form));
-      return [...new Set(labels)].join('; ');
-    };
-    const whole = describeAll('whole');
-    const text = whole.length > length ? shorten(describeAll('brief'), length) : whole;
-    const spot = { x, y: plot.partitionCaption ?? 0, align: 'left' } as const;
-    const label = length < MIN_CAPTION ? null : placer.place(text, 'words', spot);
-    const marks = new Map<string, PartitionMark>();
-    for (const { partition, gap, until, left, right, top, bottom, ...strip } of together) {
-      const other = marks.get(`${gap} ${until}`);
-      const blocks = other && other.blocks !== strip.blocks ? 'both' : strip.blocks;
-      const mark = { event: partition.started, left, right, top, bottom, head: 3, label: null };
-      marks.set(`${gap} ${until}`, { ...(other ?? mark), blocks });
-    }
-    return [...marks.values()].map((mark, number) => (number === 0 ? { ...mark, label } : mark));
+function toMark({ plot, traceIndex }: Drawing, strip: PartitionStrip): PartitionMark {
+  const { first, last, gap, left, right, top, bottom } = strip;
+  const [above, below] = [plot.rows.slice(0, gap + 1), plot.rows.slice(gap + 1)].map((rows) => {
+    const lanes = new Set(rows.flatMap(({ members }) => members));
+    return [...lanes].map((lane) => traceIndex.trace.nodes[lane]?.name).join(', ');
   });
+  return {
+    left,
+    right,
+    top,
+    bottom,
+    event: first.standing.at(-1)!.started,
+    from: first.from,
+    until: last.until,
+    isHealed: last.ended >= 0,
+    sentence: `a partition separates ${above} from ${below}`,
+    label: null,
+  };
 }
 
-function block({ placer }: Drawing, marks: PartitionMark[]): PartitionMark[] {
-  for (const mark of marks) placer.block(mark);
-  return marks;
+function paintLabel(brush: Brush, label: Label | null, { wall, paper }: Palette): void {
+  drawLabel(brush, label, { face: 'words', color: wall, halo: paper });
 }
 
 /** The hatching on each side of a label, and how far one may outrun its strip. */
 const LABEL = { inset: 24, overhang: 120 } as const;
 
 /** Places the label on the strip, where it takes no room from the messages, or else along it. */
-function placeLabel(drawing: Drawing, partition: Json, box: PartitionMark): Label | null {
+function placeLabel(drawing: Drawing, strip: PartitionStrip): Label | null {
   const { placer, plot } = drawing;
-  const x = Math.max(box.left, plot.area.left) + LABEL.inset;
-  const y = (box.top + box.bottom) / 2;
+  const x = Math.max(strip.left, plot.area.left) + LABEL.inset;
+  const y = (strip.top + strip.bottom) / 2;
   if (plot.rows.some((row) => Math.abs(row.y - y) < row.half + 7)) return null;
-  // The arrowheads of a one-way partition stay visible.
-  const top = box.top - (box.blocks === 'down' ? box.head : 0);
-  const bottom = box.bottom + (box.blocks === 'up' ? box.head : 0);
-  const wider = { left: box.left, top, bottom, right: box.right + LABEL.overhang };
-  return findFirst(
-    [describePartition(partition), describePartition(partition, 'brief')],
-    (text) => {
-      const spots = listClearSpots(
-        drawing,
-        { text, x, y, align: 'left' },
-        'words',
-        box.right - LABEL.inset,
-      );
-      return (
-        findFirst(spots, (spot) => placer.place(text, 'words', spot)) ??
-        placeAlongBox(drawing, wider, { texts: [text], face: 'words' })
-      );
-    },
-  );
+  const wider = { ...strip, right: strip.right + LABEL.overhang };
+  const { standing } = strip.first;
+  const whole = describePartitions(standing, 'whole');
+  // Several partitions may form one strip together.
+  const own = whole.includes(';') ? [] : [whole, describePartitions(standing, 'brief')];
+  return findFirst([...own, 'partition'], (text) => {
+    const label = { text, x, y, align: 'left' } as const;
+    const spots = listClearSpots(drawing, label, 'words', strip.right - LABEL.inset);
+    return (
+      findFirst(spots, (spot) => placer.place(text, 'words', spot)) ??
+      placeAlongBox(drawing, wider, { texts: [text], face: 'words' })
+    );
+  });
 }
 
 /** A brief label omits the word "partition", because the nodes say more. */
 type LabelForm = 'whole' | 'brief';
 
+function describePartitions(spans: readonly { readonly wall: Json }[], form: LabelForm): string {
+  return [...new Set(spans.map(({ wall }) => describePartition(wall, form)))].join('; ');
+}
+
 /** Returns a partition's label from its event's payload. */
-function describePartition(partition: Json, form: LabelForm = 'whole'): string {
+function describePartition(partition: Json, form: LabelForm): string {
   const list = (nodes: readonly NodeId[]): string => nodes.join(form === 'brief' ? ' ' : ', ');
   const name = (noun: string, sides: string): string =>
     form === 'brief' ? sides : `${noun} ${sides}`;
@@ -216,26 +198,5 @@ function describePartition(partition: Json, form: LabelForm = 'whole'): string {
       return 'each node sees a different majority';
     default:
       return unreachable(spec);
-  }
-}
-
-/** Distance between the arrowheads that show the blocked direction. */
-const ARROW_SPACING = 34;
-
-/** Paints arrowheads that point in the blocked direction and touch the blocking side. */
-function paintDirection(brush: Brush, partition: PartitionMark, palette: Palette): void {
-  const { left, right, top, bottom, blocks, head: size } = partition;
-  const down = blocks === 'down';
-  const [from, to] = down ? [top - 1 - size, top - 1] : [bottom + 1 + size, bottom + 1];
-  const count = Math.max(1, Math.floor((right - left) / ARROW_SPACING));
-  const spacing = (right - left) / count;
-  for (let i = 0; i < count; i++) {
-    const x = left + (i + 0.5) * spacing;
-    const head = [
-      { x: x - (size * 5) / 6, y: from },
-      { x, y: to },
-      { x: x + (size * 5) / 6, y: from },
-    ];
-    fillPath(brush, head, palette.wall);
   }
 }

@@ -15,7 +15,8 @@ import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
 import { computeArrowPath } from './placement/arrow-path.ts';
 import { findCovered, measureLane } from './placement/lane-boxes.ts';
-import { getStrips } from '../plot/partition-strips.ts';
+import { getLaneCuts } from '../plot/lane-cuts.ts';
+import { getStrips, type PeriodExtent } from '../plot/partition-strips.ts';
 import { placeSteps, STEP_RADIUS, type Caption } from './placement/step-places.ts';
 
 export { STEP_RADIUS };
@@ -154,7 +155,7 @@ function getCaption({ traceIndex: { trace } }: Drawing, step: Step): string | un
   return captioned.includes(step) && !isSpare ? label : undefined;
 }
 
-/** A loss is at its ✕, a partition at its strip, and another network event above the lanes. */
+/** A loss is at its ✕, a partition at its strip or lane, and another network event at the top. */
 export function locateStep(drawing: Drawing, event: number): Point | null {
   const { plot, traceIndex } = drawing;
   const { trace, spans, spanByEvent } = traceIndex;
@@ -165,10 +166,15 @@ export function locateStep(drawing: Drawing, event: number): Point | null {
   const row = plot.rowOf(event);
   if (row) return { x, y: row.y };
   if (trace.lane(event) >= 0) return null;
-  const strip = getStrips(drawing).find(({ partition: { started, healed } }) => {
-    return started === event || healed === event;
-  });
-  return { x, y: strip ? (strip.top + strip.bottom) / 2 : plot.area.top + STEP_RADIUS };
+  const at = trace.at(event);
+  const isOwn = ({ first, last }: PeriodExtent): boolean =>
+    trace.kind(event) === 'heal' ? last.until === at : first.from === at;
+  const isPartition = ['partition', 'heal'].includes(trace.kind(event));
+  const strip = isPartition && getStrips(drawing).find(isOwn);
+  if (strip) return { x, y: (strip.top + strip.bottom) / 2 };
+  const cut = isPartition && getLaneCuts(drawing).find(isOwn);
+  const [own] = cut ? plot.rowsOf(cut.lane) : [];
+  return { x, y: own?.y ?? plot.area.top + STEP_RADIUS };
 }
 
 const DIGIT_WIDTH = 9;

@@ -1,7 +1,8 @@
 /** Relative heights of the gaps between rows. A gap between two ordinary lanes has weight 1. */
+import { asPartition, separates } from '../../../sim-core/spec/spec.ts';
 import type { Figure } from '../../model/figure/plan.ts';
 import type { RowAssignment, RowSpec } from './rows.ts';
-import { findGaps } from './partition-strips.ts';
+import { findWalls } from './partition-strips.ts';
 
 const FOLDED_WEIGHT = 0.45;
 /** The further rows of an unfolded node stay close to its first. */
@@ -23,7 +24,12 @@ export function weighGaps(
   figure?: Figure | null,
 ): readonly number[] {
   const { links = [], partitions = [] } = figure ?? {};
-  const strips = partitions.flatMap(({ wall }) => findGaps(wall, specs));
+  const names = new Map(specs.map(({ lane, name }) => [lane, name]));
+  const strips = partitions.flatMap(({ wall }) =>
+    findWalls(specs, (a, b) =>
+      separates(asPartition(wall), names.get(a) ?? '', names.get(b) ?? ''),
+    ),
+  );
   const isCrossed = (row: number): boolean =>
     links.some(([from, to]) => (rowByTrack[from] ?? 0) < row !== (rowByTrack[to] ?? 0) < row);
   const firstUsed = specs.findIndex(({ isUnused }) => !isUnused);
@@ -34,7 +40,7 @@ export function weighGaps(
     const weight =
       (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2 +
       REQUEST_WEIGHT * Math.min(requests, MAX_REQUESTS);
-    if (strips.some(({ gap }) => gap === row - 1)) return weight * PARTITIONED;
+    if (strips.includes(row - 1)) return weight * PARTITIONED;
     return links.length === 0 || isCrossed(row) ? weight : weight * UNCROSSED;
   });
 }

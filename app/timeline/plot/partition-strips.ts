@@ -1,21 +1,24 @@
-/** The strips of partitions, between the rows that they separate. A lost message ends at one. */
-import type { Json } from '../../../sim-core/base/json.ts';
-import type { NodeId } from '../../../sim-core/base/names.ts';
-import { asPartition, separates } from '../../../sim-core/spec/spec.ts';
-import type { PartitionSpan } from '../../../sim-core/trace/spans.ts';
+/**
+ * The strips of partitions. A strip is a wall between two rows, so it stands only while every link
+ * across it is cut in both directions. `marks/cuts.ts` draws the other cut links.
+ */
+import { range } from 'd3-array';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Box } from '../../model/canvas/geometry.ts';
 import type { Drawing } from './drawing.ts';
+import { getPartitionPeriods, type PartitionPeriod } from './partition-periods.ts';
 import type { Plot } from './plot.ts';
 import type { RowSpec } from './rows.ts';
 
-/** A partition's strip between rows `gap` and `gap + 1`. */
-export interface PartitionStrip extends Box {
-  readonly partition: PartitionSpan;
+/** The time and the width of a mark that lasts for one or more consecutive periods. */
+export interface PeriodExtent extends Pick<Box, 'left' | 'right'> {
+  readonly first: PartitionPeriod;
+  readonly last: PartitionPeriod;
+}
+
+/** A strip between rows `gap` and `gap + 1`. */
+export interface PartitionStrip extends Box, PeriodExtent {
   readonly gap: number;
-  readonly from: number;
-  readonly until: number;
-  readonly blocks: 'both' | 'down' | 'up';
 }
 
 const THICKNESS = 12;
@@ -23,29 +26,61 @@ const cache = new WeakMap<Drawing, readonly PartitionStrip[]>();
 
 /** Cached per drawing, because message paths also need the strips. */
 export function getStrips(drawing: Drawing): readonly PartitionStrip[] {
-  return memoize(cache, drawing, () => findStrips(drawing));
+  const { plot } = drawing;
+  return memoize(cache, drawing, () =>
+    joinPeriods(drawing, ({ isCut }) => findWalls(plot.rows, isCut).map((gap) => ({ gap }))).map(
+      (strip) => ({ ...strip, ...verticalExtent(plot, strip.gap) }),
+    ),
+  );
 }
 
-function findStrips({ traceIndex, plot }: Drawing): PartitionStrip[] {
-  const { trace, spans } = traceIndex;
-  return spans.partitions.flatMap((partition) => {
-    const from = trace.at(partition.started);
-    const until = partition.healed < 0 ? trace.ends : trace.at(partition.healed);
-    if (until < plot.visible.from || from > plot.visible.until) return [];
-    const locate = (at: number, event: number): number =>
-      trace.data.isStepwise && event >= 0 ? plot.xOf(event) : plot.x(at);
-    const left = locate(from, partition.started);
-    const extent = { left, right: Math.max(locate(until, partition.healed), left + 2) };
-    return findGaps(partition.wall, plot.rows).map(({ gap, blocks }) => ({
-      partition,
-      gap,
-      blocks,
-      from,
-      until,
-      ...clipExtent(plot, extent),
-      ...verticalExtent(plot, gap),
-    }));
+/** Lists each visible period's marks. Equal marks of consecutive periods become one. */
+export function joinPeriods<Mark extends object>(
+  { traceIndex, plot }: Drawing,
+  listMarks: (period: PartitionPeriod) => readonly Mark[],
+): (Mark & PeriodExtent)[] {
+  const { area, visible } = plot;
+  const joined: { mark: Mark; first: PartitionPeriod; last: PartitionPeriod }[] = [];
+  const latest = new Map<string, (typeof joined)[number]>();
+  for (const period of getPartitionPeriods(traceIndex)) {
+    if (period.until < visible.from || period.from > visible.until) continue;
+    for (const mark of listMarks(period)) {
+      const key = JSON.stringify(mark);
+      const before = latest.get(key);
+      const goesOn = before?.last.standing.some((one) => period.standing.includes(one));
+      if (before && goesOn && before.last.until === period.from) before.last = period;
+      else {
+        joined.push({ mark, first: period, last: period });
+        latest.set(key, joined.at(-1)!);
+      }
+    }
+  }
+  return joined.map(({ mark, first, last }) => {
+    const left = plot.xOf(first.started);
+    const end = last.ended < 0 ? plot.x(last.until) : plot.xOf(last.ended);
+    const right = Math.min(Math.max(end, left + 2), area.right + OVERHANG);
+    return { ...mark, first, last, left: Math.max(left, area.left - OVERHANG), right };
   });
+}
+
+/** A mark ends this far beyond the plot's edge, as the arrows do. */
+const OVERHANG = 30;
+
+/** Returns the gaps across which every link is cut. The rows of one node have no such gap. */
+export function findWalls(rows: readonly RowSpec[], isCut: PartitionPeriod['isCut']): number[] {
+  const isApart = (upper: RowSpec, lower: RowSpec): boolean =>
+    upper.members.every((a) => lower.members.every((b) => isCut(a, b) && isCut(b, a)));
+  return range(rows.length - 1).filter((gap) => {
+    const below = rows.slice(gap + 1);
+    return rows.slice(0, gap + 1).every((upper) => below.every((lower) => isApart(upper, lower)));
+  });
+}
+
+/** Lists the strips between two rows, from the first row on and then by time. */
+export function listStripsBetween(drawing: Drawing, row: number, peer: number): PartitionStrip[] {
+  return getStrips(drawing)
+    .filter(({ gap }) => peer >= 0 && row <= gap !== peer <= gap)
+    .sort((a, b) => (a.gap - b.gap) * (peer - row));
 }
 
 /** Returns the first strip that stops a message on its path from the sender's row. */
@@ -54,20 +89,9 @@ export function findStripBetween(
   at: number,
   row: number,
   peer: number,
-): PartitionStrip | null {
-  const top = Math.min(row, peer);
-  const bottom = Math.max(row, peer);
-  const crossed = getStrips(drawing).filter(
-    ({ from, until, gap }) => from <= at && at <= until && top <= gap && gap < bottom,
-  );
-  crossed.sort((a, b) => Math.abs(a.gap + 0.5 - row) - Math.abs(b.gap + 0.5 - row));
-  const [from = '', to = ''] = [row, peer].map((one) => drawing.plot.rows[one]?.name);
-  const own = crossed.find(({ partition }) => separates(asPartition(partition.wall), from, to));
-  return own ?? crossed[0] ?? null;
-}
-
-function clipExtent({ area }: Plot, { left, right }: Pick<Box, 'left' | 'right'>) {
-  return { left: Math.max(left, area.left - 10), right: Math.min(right, area.right + 10) };
+): PartitionStrip | undefined {
+  const strips = listStripsBetween(drawing, row, peer);
+  return strips.find(({ first, last }) => first.from <= at && at <= last.until);
 }
 
 /** Centres the strip in the space between the upper lane and the lower lane's bars. */
@@ -78,49 +102,4 @@ function verticalExtent(plot: Plot, gap: number): Pick<Box, 'top' | 'bottom'> {
   const half = Math.max(1.5, Math.min(THICKNESS, (below - above) * 0.3) / 2);
   const middle = (above + below) / 2;
   return { top: middle - half, bottom: middle + half };
-}
-
-interface Gap {
-  readonly gap: number;
-  readonly blocks: PartitionStrip['blocks'];
-}
-
-/**
- * Returns the gaps between adjacent rows that the partition separates, in any lane order. The
- * partition may separate no adjacent rows (two clients of one server, for example). Each separated
- * pair then uses the gap above its lower node, and the label names the nodes. Hidden lanes and the
- * rows within one node have no gaps.
- */
-export function findGaps(partition: Json, rows: readonly RowSpec[]): Gap[] {
-  const gaps: Gap[] = [];
-  for (let gap = 0; gap + 1 < rows.length; gap++) {
-    const blocks = blockedBetween(partition, rows[gap]?.name ?? '', rows[gap + 1]?.name ?? '');
-    if (blocks) gaps.push({ gap, blocks });
-  }
-  return gaps.length > 0 ? gaps : findDistantGaps(partition, rows);
-}
-
-function findDistantGaps(partition: Json, rows: readonly RowSpec[]): Gap[] {
-  const gaps = new Map<number, Gap>();
-  rows.forEach((lower, below) => {
-    for (const [above, upper] of rows.slice(0, below).entries()) {
-      const blocks = lower.first ? blockedBetween(partition, upper.name, lower.name) : null;
-      // A second strip between the two would seem to cut off the lanes beside it.
-      const hasStrip = [...gaps.values()].some((one) => one.gap >= above && one.blocks === blocks);
-      if (blocks && !hasStrip) gaps.set(below - 1, { gap: below - 1, blocks });
-    }
-  });
-  return [...gaps.values()];
-}
-
-function blockedBetween(
-  partition: Json,
-  upper: NodeId,
-  lower: NodeId,
-): PartitionStrip['blocks'] | null {
-  if (upper === lower) return null;
-  const down = separates(asPartition(partition), upper, lower);
-  const up = separates(asPartition(partition), lower, upper);
-  if (down && up) return 'both';
-  return down ? 'down' : up ? 'up' : null;
 }

@@ -86,9 +86,11 @@ describe('the lanes of a recording', () => {
       return { ms: 1, kind: 'partition', data: { type: 'oneWay', from: [from], to: [to] } };
     };
     const events = [cut('n0', 'n1'), cut('n1', 'n0'), ...call('c0', 5)];
-    const { partitions, plot } = layOut(buildRecording('messages', ['c0', ...servers], events));
-    expect(partitions).toMatchObject([{ blocks: 'both' }]);
-    const { text, y } = partitions[0]!.label!;
+    const scene = layOut(buildRecording('messages', ['c0', ...servers], events));
+    const { cuts, partitionCaptions, plot } = scene;
+    expect(cuts).toMatchObject([{ blocks: 'both' }]);
+    expect(partitionCaptions).toHaveLength(1);
+    const { text, y } = partitionCaptions[0]!;
     expect(text).toBe('one-way partition n0 → n1; one-way partition n1 → n0');
     expect(y).toBeGreaterThan(plot.rows[0]!.y + 12);
     expect(y).toBeLessThan(plot.rows[1]!.y - 12);

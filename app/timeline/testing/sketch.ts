@@ -31,10 +31,8 @@ export function formatScene(scene: Scene): string {
     ...scene.outages.map((one) => `veil ${one.kind} ${box(one)}${quoteLabel(one.label)}`),
     ...scene.faults.map((fault) => `fault ${box(fault)}${quoteLabel(fault.label)}`),
     ...scene.cones.map(({ side, outline }) => `${side} ${outline.map(point).join(' ')}`),
-    ...scene.partitions.map(
-      (partition) =>
-        `partition ${partition.blocks} ${box(partition)}${quoteLabel(partition.label)}`,
-    ),
+    ...scene.partitions.map((one) => `partition ${box(one)}${quoteLabel(one.label)}`),
+    ...scene.cuts.map((cut) => `cut ${cut.blocks} ${box(cut)}${quoteLabel(cut.label)}`),
     ...scene.bars.map(
       (bar) => `bar ${bar.outcome} ${bar.weight} ${box(bar)}${quoteLabel(bar.label)}`,
     ),

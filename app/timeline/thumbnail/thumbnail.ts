@@ -30,6 +30,7 @@ export function paintOutline(brush: Brush, scene: Scene, palette: Palette): void
   const neutral = { ...palette, wall: palette.faint };
   MARKS.lanes.paint(brush, scene, neutral);
   MARKS.partitions.paint(brush, scene, neutral);
+  MARKS.cuts.paint(brush, scene, neutral);
   MARKS.profiles.paint(brush, scene, neutral);
   // Bars would show which calls return. Heads, dashes and crosses would show what is answered.
   for (const { points } of scene.arrows.filter(isInFront)) {

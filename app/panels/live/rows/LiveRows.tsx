@@ -1,7 +1,7 @@
 /** One row per node: its past, and then its state. It fills its cell. */
 import { useRef } from 'react';
 import { getWindow } from '../../../model/axis/window.ts';
-import { placeLiveRows } from '../../../model/run/row-places.ts';
+import { placeStateRows } from '../../../model/run/row-places.ts';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 import { useSize } from '../../../ui/page/use-size.ts';
 import { StateColumn } from '../state/StateColumn.tsx';
@@ -29,7 +29,7 @@ export function LiveRows({ shows, showsAll }: LiveRowsProps) {
     <div ref={cell} className={styles['rows']} data-shows={shows}>
       {shows !== 'state' && <LiveTimeline showsAll={showsAll} />}
       {run && size && shows !== 'timeline' && (
-        <Column run={run} places={placeLiveRows(run, size.height)} hasNames={shows === 'state'} />
+        <Column run={run} places={placeStateRows(run, size.height)} hasNames={shows === 'state'} />
       )}
     </div>
   );

@@ -8,6 +8,7 @@ import { live } from '../../../session/live/live.ts';
 import { HasActions } from '../../../timeline/actions.ts';
 import { paint } from '../../../timeline/paint.ts';
 import type { ClientPoint, ToolTarget } from '../../../timeline/props.ts';
+import { describeCuts } from '../../../timeline/marks/partitions.ts';
 import { Surface } from '../../../timeline/Surface.tsx';
 import { useSize } from '../../../ui/page/use-size.ts';
 import { LiveHandlersContext } from '../../topology/live-handlers.ts';
@@ -47,10 +48,11 @@ function Diagram({ scene }: { readonly scene: LiveScene }) {
     if (run) handlers?.open({ ...run, trace, spans }, target, place);
   };
   const names = scene.plot.rows.map(({ name }) => name).join(', ');
+  const summary = `Space-time diagram of ${names}: the recent past.`;
   return (
     <Surface
       scene={scene}
-      title={`Space-time diagram of ${names}: the recent past. ${notes[0] ?? ''}`}
+      title={`${summary}${describeCuts(scene)} ${notes[0] ?? ''}`}
       paintOver={paintOver}
       playhead={scene.ends}
       selection={null}

@@ -1,9 +1,7 @@
 /**
- * The live timeline's calls, states, waits and partitions. Each text stays at one end of its box.
+ * The live timeline's calls, states and waits. Each text stays at one end of its box.
  */
-import { cross } from 'd3-array';
 import { formatTimes } from '../../../../sim-core/base/text/format.ts';
-import { asPartition, separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import { getTermName } from '../../../../sim-core/trace/words/term.ts';
 import type { Box, Label } from '../../../model/canvas/geometry.ts';
@@ -17,7 +15,6 @@ import { getBarLabels } from '../../../model/figure/bar-labels.ts';
 import { isBroadcast } from '../../../model/figure/fold/exchanges.ts';
 import { getBars, type BarMark } from '../../../timeline/marks/bars.ts';
 import { outages, type OutageMark } from '../../../timeline/marks/lane/outages.ts';
-import { partitions, type PartitionMark } from '../../../timeline/marks/partitions.ts';
 import { STEP_RADIUS } from '../../../timeline/marks/steps.ts';
 import type { WaitMark } from '../../../timeline/marks/waits.ts';
 import type { Row } from '../../../timeline/plot/row-layout.ts';
@@ -142,53 +139,4 @@ export function layOutWaits(drawing: Drawing, { waits }: LiveFigure): WaitMark[]
     placer.block(box);
     return { ...box, until, label: fitText(drawing, box, texts) };
   });
-}
-
-/**
- * The rows show the sides of the latest partition, also once it has healed. Any other cut is
- * thinner, and names its nodes.
- */
-export function layOutDividers(drawing: Drawing, { sides }: LiveFigure): PartitionMark[] {
-  const all = drawing.traceIndex.spans.partitions;
-  const dividers = all.filter(({ healed }) => healed < 0 && sides.length > 1);
-  const marks = partitions.layOut(
-    dividers.length === all.length ? { ...drawing, furniture: 'bare' } : drawing,
-  );
-  return marks.flatMap((mark) => {
-    const y = (mark.top + mark.bottom) / 2;
-    const partition = all.find(({ started }) => started === mark.event)!;
-    const cut = asPartition(partition.wall);
-    const isDivider = dividers.includes(partition);
-    if (isDivider || dividesRows(drawing, cut, y)) {
-      if (mark.label) drawing.placer.remove(mark.label);
-      return { ...mark, top: y - 5, bottom: y + 5, label: null, isDivider };
-    }
-    return layOutCutLink(drawing, mark, cut) ?? { ...mark, top: y - 2, bottom: y + 2 };
-  });
-}
-
-/** True if no row on one side of a height reaches a row on the other. */
-function dividesRows({ plot: { rows } }: Drawing, cut: Partition, y: number): boolean {
-  return cross(
-    rows.filter((row) => row.y < y),
-    rows.filter((row) => row.y > y),
-  ).every(([a, b]) => separates(cut, a.name, b.name) && separates(cut, b.name, a.name));
-}
-
-/** A cut between two nodes is a line with a post that joins their rows. Null for any other. */
-function layOutCutLink(
-  { plot }: Drawing,
-  mark: PartitionMark,
-  cut: Partition,
-): PartitionMark[] | null {
-  const names = cut.type === 'groups' && cut.groups.length === 2 ? cut.groups.flat() : [];
-  const [upper, lower] = plot.rows.filter(({ name }) => names.includes(name));
-  if (names.length !== 2 || !upper || !lower) return null;
-  const left = Math.max(mark.left, plot.area.left);
-  const y = (mark.top + mark.bottom) / 2;
-  const label = mark.label && { ...mark.label, text: `link ${upper.name}–${lower.name} cut` };
-  return [
-    { ...mark, top: y, bottom: y, label: label && { ...label, y: Math.min(label.y, y - 9) } },
-    { ...mark, left, right: left + 6, top: upper.y, bottom: lower.y, label: null },
-  ];
 }

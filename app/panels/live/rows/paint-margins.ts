@@ -22,9 +22,9 @@ export function paintMargins(
   const strong = { face: 'value', color: palette.ink } as const;
   const size = FONT.text;
   // A partition from before the view goes on between the names, and meets the cluster's.
-  const dividers = partitions.filter((one) => one.isDivider && one.left <= left);
+  const dividers = partitions.filter((one) => !one.isHealed && one.left <= left);
   const joints = dividers.map((divider) => ({ ...divider, left: 0, right: left }));
-  MARKS.partitions.paint(brush, { partitions: joints, arrows: [] }, palette);
+  MARKS.partitions.paint(brush, { partitions: joints }, palette);
   for (const cross of crosses) paintCross(brush, cross, palette);
   const room = ((left - NAME_LEFT) * FONT_SIZE) / FONT.name;
   for (const { name: node, strand, y } of plot.rows) {

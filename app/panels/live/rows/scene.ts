@@ -11,7 +11,7 @@ import { setFocus } from '../../../timeline/plot/focus.ts';
 import type { Tick } from '../../../timeline/plot/footer.ts';
 import { MARKS, type MarkLayouts, type Scene } from '../../../timeline/scene.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
-import { layOutCalls, layOutOutages, layOutStates, layOutWaits, layOutDividers } from './boxes.ts';
+import { layOutCalls, layOutOutages, layOutStates, layOutWaits } from './boxes.ts';
 import type { LiveFigure } from './figure.ts';
 import { addReasons, layOutCrosses } from './losses.ts';
 import { labelLiveArrows } from './pinned-labels.ts';
@@ -77,7 +77,8 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     outages: layOutOutages(drawing),
     held: MARKS.held.layOut(drawing),
     bands: layOutStates(drawing, figure, bars),
-    partitions: layOutDividers(drawing, figure),
+    partitions: MARKS.partitions.layOut(drawing),
+    cuts: MARKS.cuts.layOut(drawing),
     waits: layOutWaits(drawing, figure),
     faults: MARKS.faults.layOut(drawing),
     // The steps of a live system already tell these.

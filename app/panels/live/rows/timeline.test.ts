@@ -4,6 +4,7 @@ import { unwrap } from '../../../../scenarios/shared/live/testing/play.ts';
 import { between } from '../../../model/canvas/geometry.ts';
 import { placeRows } from '../../../model/run/row-places.ts';
 import { findClickTarget } from '../../../timeline/aim.ts';
+import { describeCuts } from '../../../timeline/marks/partitions.ts';
 import { findStepNumber } from './steps.ts';
 import { look, play } from './testing/watch.ts';
 
@@ -94,8 +95,10 @@ it.each(['drop', 'hold'])('keeps a message on its side of a partition after a %s
 });
 
 it('names the nodes of a single cut', () => {
-  const { partitions } = look(play('raft', ['partition S3 | S1', 100]));
-  expect(listTexts(partitions)).toEqual(['link S1–S3 cut']);
+  const { partitions, cuts } = look(play('raft', ['partition S3 | S1', 100]));
+  expect(partitions).toEqual([]);
+  expect(listTexts(cuts)).toEqual(['S1 is cut off from S3']);
+  expect(describeCuts({ partitions, cuts })).toMatch(/^ From \d+ ms on, S1 is cut off from S3\.$/);
 });
 
 it('orders a tree from client to client, and puts a single server in the middle', () => {

@@ -4,7 +4,7 @@ import { drawLabel, fillBox, strokeBox, type Brush } from '../../../model/canvas
 import { boxAround, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import { termColors, type Palette } from '../../../model/canvas/palette.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
-import { placeLiveRows } from '../../../model/run/row-places.ts';
+import { placeStateRows } from '../../../model/run/row-places.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
 import { layOutState, type PlacedRow, type StateLayout } from '../../live/state/layout.ts';
 import { measureHeight, placeItems } from '../../live/state/lessons/fit.ts';
@@ -25,7 +25,7 @@ const CELL_HEIGHTS = { logs: 46, values: 36, jobs: 36, fields: 36 };
 export function layOutLiveState(run: OpenRecording, size: Size): ImageExtras | null {
   const layOut = getWindow(run.trace)?.isLesson ? layOutLesson : layOutState;
   const sheet = {
-    ...layOut(run, placeLiveRows(run, size.height), { ...size, hasNames: true }),
+    ...layOut(run, placeStateRows(run, size.height), { ...size, hasNames: true }),
     ...size,
   };
   const { title, heads = [], rows, dividers, width, height } = sheet;

@@ -10,7 +10,9 @@ import { getCalls, isReturn } from '../../../model/trace-index/calls.ts';
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { getFocus, type Focus } from '../../plot/focus.ts';
+import { getStrips } from '../../plot/partition-strips.ts';
 import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
+import { crossesStrip } from './strip-detours.ts';
 import { overlaps } from '../../../model/figure/fold/overview.ts';
 import { countRepeats, type Repeats } from '../../../model/figure/fold/repeats.ts';
 import { isEditedByUser } from '../../../model/figure/fold/rule.ts';
@@ -93,13 +95,19 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
   });
 }
 
-function addDetours({ plot, traceIndex }: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
+function addDetours(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
+  const { plot, traceIndex } = drawing;
   const ends = arrows.filter(isInFront).flatMap(({ points }) => points);
   for (const event of traceIndex.outages.flatMap(({ events }) => events)) {
     const row = event >= 0 && plot.rowOf(event);
     if (row) ends.push({ x: plot.xOf(event), y: row.y });
   }
-  return arrows.map((arrow) => ({ ...arrow, points: avoidEnds(arrow.points, ends) }));
+  return arrows.map((arrow) => {
+    const points = avoidEnds(arrow.points, ends);
+    return getStrips(drawing).some((one) => crossesStrip(points, one))
+      ? arrow
+      : { ...arrow, points };
+  });
 }
 
 /** Says what is folded, and returns the arrows with the counts of their folded repeats. */

@@ -7,13 +7,15 @@ import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import { getFigure } from '../../../model/figure/figure.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { clipX, distanceTo, line, pointAtX } from '../../../model/canvas/geometry.ts';
-import type { Polyline, Point } from '../../../model/canvas/geometry.ts';
-import { findStripBetween, getStrips, type PartitionStrip } from '../../plot/partition-strips.ts';
+import type { Box, Polyline, Point } from '../../../model/canvas/geometry.ts';
+import { findStripBetween, getStrips, listStripsBetween } from '../../plot/partition-strips.ts';
+import { getPartitionPeriods } from '../../plot/partition-periods.ts';
+import { getLaneCuts } from '../../plot/lane-cuts.ts';
+import { avoidStrips, nearSide } from './strip-detours.ts';
 import { findEventY } from '../spans/span-rows.ts';
 import { measureLane } from './lane-boxes.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { getContent } from '../../../../sim-core/trace/annotations.ts';
-import { asPartition, separates } from '../../../../sim-core/spec/spec.ts';
 import { getLaneValues } from '../../../model/trace-index/lane-values.ts';
 
 export interface ArrowPath {
@@ -36,15 +38,15 @@ export function computeArrowPath(drawing: Drawing, message: MessageSpan): ArrowP
 }
 
 function computeFullPath(drawing: Drawing, message: MessageSpan): ArrowPath | null {
-  const { traceIndex, plot } = drawing;
+  const { plot } = drawing;
   const endpoints = findEndpoints(drawing, message);
   if (!endpoints) return null;
-  const delays = message.delays.map((event) =>
-    findStopPoint(endpoints, event, traceIndex.trace.why(event)),
-  );
+  const delays = message.delays.map((event) => findStopPoint(endpoints, event));
   const { left, right } = plot.area;
   const edge = (plot.isLive && plot.stop) || right + 30;
-  const points = clipX(throughDelays(endpoints, message, delays), left - 30, edge);
+  const strips = listStripsBetween(drawing, endpoints.row, endpoints.peer);
+  const path = avoidStrips(throughDelays(endpoints, message, delays), strips);
+  const points = clipX(path, left - 30, edge);
   if (points.length < 2) return null;
   const isCut = plot.isLive && message.until >= 0 && plot.xOf(message.until) > edge + 1;
   const fate = isCut ? 'underway' : message.fate;
@@ -77,7 +79,9 @@ function computeStub(
   const own = from ? sent : until;
   const here = { x: plot.xOf(own), y: findEdgeY(drawing, row, own, row.y + down) };
   const lean = Math.max(-2 * STUB, Math.min(2 * STUB, ((there - here.x) * STUB) / STUB_GAP));
-  const beyond = { x: here.x + lean, y: here.y + down * STUB };
+  const strip = findAdjacentStrip(drawing, row.row, down);
+  const height = Math.min(STUB, strip ? Math.abs(nearSide(strip, here.y) - here.y) : STUB);
+  const beyond = { x: here.x + lean, y: here.y + down * height };
   const { left, right } = plot.area;
   if (Math.max(here.x, beyond.x) < left - 30 || Math.min(here.x, beyond.x) > right + 30)
     return null;
@@ -118,13 +122,16 @@ function findEndpoints(drawing: Drawing, { sent, until }: MessageSpan): Endpoint
  * A message from before a figure starts at the figure's edge, on its sender's lane. If it were cut
  * off there, it would seem to come from a lane that it only passes.
  */
-function findStartX({ plot, traceIndex, options }: Drawing, sent: number, until: number): number {
+function findStartX(drawing: Drawing, sent: number, until: number): number {
+  const { plot, traceIndex, options } = drawing;
   const x = plot.xOf(sent);
   const { left } = plot.area;
   if (x >= left || until < 0 || plot.timeScale.axis !== 'story') return x;
   const figure = getFigure(traceIndex.trace);
   const isOpeningView = figure && (plot.stop !== null || plot.x(figure.window.from) >= left - 1);
   if (!isOpeningView || plot.xOf(until) <= left) return x;
+  // A message from before a partition must not seem to be sent during it.
+  if (getStrips(drawing).some((strip) => x < strip.left && strip.left <= left)) return x;
   // An old reply must not seem to come from a newer value.
   const isOutdated = getLaneValues(traceIndex, options).stays.some(({ lane, step, from }) => {
     return lane === traceIndex.trace.lane(sent) && step > sent && from <= plot.view.from;
@@ -155,38 +162,12 @@ function throughDelays(
   if (delays.length === 0 && message.fate === 'delivered' && isLoop(endpoints)) {
     return loopOver(start, last);
   }
-  return [start, ...delays, ...findHealPoint(endpoints, message, before), last];
-}
-
-/** With more strips in view, each is too short to show a wait. */
-const MAX_STRIPS = 40;
-
-/** A message that outlasts a partition waits at its strip, and must not seem to pass through. */
-function findHealPoint(
-  { drawing, row, peer, start }: Endpoints,
-  { sent, until, fate }: MessageSpan,
-  before: Point,
-): Point[] {
-  const { plot, traceIndex } = drawing;
-  const { trace } = traceIndex;
-  const strips = getStrips(drawing);
-  if (fate !== 'delivered' || strips.length > MAX_STRIPS) return [];
-  const partition = strips.findLast(({ partition: { started, healed, wall } }) => {
-    if (healed < sent || until < healed) return false;
-    // A message that queues behind a held one has no delay of its own.
-    if (sent < started && before === start && trace.at(healed) < trace.at(until)) return false;
-    const { node, peer: receiver } = trace.event(sent);
-    return separates(asPartition(wall), node, receiver);
-  })?.partition;
-  const strip = partition && findStripBetween(drawing, trace.at(partition.healed), row, peer);
-  if (!strip) return [];
-  const x = plot.xOf(partition.healed);
-  return x > before.x ? [{ x, y: nearSide(strip, start.y) }] : [];
+  return [start, ...delays, last];
 }
 
 function findEndPoint(
   endpoints: Endpoints,
-  { fate: outcome, sent, until, due, why }: MessageSpan,
+  { fate: outcome, sent, until, due }: MessageSpan,
   before: Point,
 ): Point {
   const { drawing, start, target } = endpoints;
@@ -197,7 +178,7 @@ function findEndPoint(
     return pointAtX(line(start.x, start.y, Math.max(x, plot.x(due)), y), x) ?? start;
   }
   if (outcome === 'lost') {
-    const { x, y } = findStopPoint(endpoints, until, why);
+    const { x, y } = findStopPoint(endpoints, until);
     // A message that is lost as it leaves would be a vertical line.
     return {
       x: x === start.x && plot.timeScale.axis === 'story' ? placeCross(endpoints, sent, y) : x,
@@ -211,16 +192,16 @@ function findEndPoint(
 }
 
 /** A message heads for the place where it will be lost, unless the user repairs the fault. */
-function findLiveTarget(
-  { drawing, row, peer, start, target }: Endpoints,
-  sent: number,
-  due: number,
-): number {
+function findLiveTarget(endpoints: Endpoints, sent: number, due: number): number {
+  const { drawing, start, target } = endpoints;
   const { trace, outages } = drawing.traceIndex;
-  const { node, peer: receiver } = trace.event(sent);
-  const strip = findStripBetween(drawing, due, row, peer);
-  if (strip && separates(asPartition(strip.partition.wall), node, receiver))
-    return nearSide(strip, start.y);
+  if (
+    getPartitionPeriods(drawing.traceIndex).some(
+      ({ from, until, isCut }) =>
+        from <= due && due <= until && isCut(trace.lane(sent), trace.peerLane(sent)),
+    )
+  )
+    return findStopY(endpoints, due);
   const isDown = outages.some(
     ({ kind, lane, until }) => kind === 'down' && lane === trace.peerLane(sent) && due < until,
   );
@@ -248,18 +229,13 @@ function placeCross({ drawing, start }: Endpoints, sent: number, y: number): num
 const FLIGHT = { width: 240, margin: 16 } as const;
 
 /** In a frame that only sends messages, each goes almost to its receiver, or to a partition. */
-function findFlightEnd(
-  { drawing, row, peer, start, target }: Endpoints,
-  sent: number,
-): Point | null {
+function findFlightEnd(endpoints: Endpoints, sent: number): Point | null {
+  const { drawing, row, peer, start } = endpoints;
   const { plot, traceIndex } = drawing;
   const { trace } = traceIndex;
   if (!getFigure(trace)?.frame?.inFlight.has(sent) || peer < 0 || peer === row) return null;
   const x = Math.min(plot.xOf(trace.length - 1) + FLIGHT.width, plot.area.right - FLIGHT.margin);
-  const strip = findStripBetween(drawing, trace.ends, row, peer);
-  const { node, peer: receiver } = trace.event(sent);
-  const isBlocked = strip && separates(asPartition(strip.partition.wall), node, receiver);
-  const y = isBlocked ? nearSide(strip, start.y) : justShort(drawing, start.y, target);
+  const y = findStopY(endpoints, trace.ends);
   return x > start.x + UNDELIVERED.width ? { x, y } : null;
 }
 
@@ -272,7 +248,7 @@ function findStubEnd({ drawing, row, peer, start, target }: Endpoints): Point {
   const { width, height, share } = UNDELIVERED;
   const down = target > start.y ? 1 : -1;
   // A stub that reached a partition's strip would seem to be stopped by it.
-  const strip = getStrips(drawing).find(({ gap }) => gap === Math.min(row, row + down));
+  const strip = findAdjacentStrip(drawing, row, down);
   const obstacle = strip ? nearSide(strip, start.y) : drawing.plot.rows[row + down]?.y;
   const gap = Math.abs((obstacle ?? Infinity) - start.y);
   const lanes = peer < 0 ? 1 : Math.abs(peer - row);
@@ -295,20 +271,28 @@ function loopOver(start: Point, end: Point): Polyline {
   return [start, left, right, end];
 }
 
-/** Returns the point of a loss or delay: at a partition in its way, or near the receiver. */
-function findStopPoint(
-  { drawing, row, peer, start, target }: Endpoints,
-  event: number,
-  why: string,
-): Point {
-  const { traceIndex, plot } = drawing;
-  const strip = findStripBetween(drawing, traceIndex.trace.at(event), row, peer);
-  // A message that stops for another reason does not pass a partition either.
-  const [from = '', to = ''] = [row, peer].map((one) => plot.rows[one]?.name);
-  const isCut =
-    strip && (why === 'partition' || separates(asPartition(strip.partition.wall), from, to));
-  const y = isCut ? nearSide(strip, start.y) : justShort(drawing, start.y, target);
-  return { x: Math.max(start.x, plot.xOf(event)), y };
+/** Returns the point of a loss or delay. */
+function findStopPoint(endpoints: Endpoints, event: number): Point {
+  const { traceIndex, plot } = endpoints.drawing;
+  const x = Math.max(endpoints.start.x, plot.xOf(event));
+  return { x, y: findStopY(endpoints, traceIndex.trace.at(event)) };
+}
+
+/** A message stops at a strip in its way, beside an isolated sender, or else near its receiver. */
+function findStopY({ drawing, row, peer, start, target }: Endpoints, at: number): number {
+  const strip = findStripBetween(drawing, at, row, peer);
+  if (strip) return nearSide(strip, start.y);
+  const { rows } = drawing.plot;
+  const isSilenced = getLaneCuts(drawing).some(({ lane, isTotal, blocks, first, last }) => {
+    const isOwn = lane === rows[row]?.lane && isTotal && blocks !== 'incoming';
+    return isOwn && first.from <= at && at <= last.until;
+  });
+  const next = isSilenced && peer >= 0 && peer !== row && rows[row + Math.sign(peer - row)];
+  return next ? (rows[row]!.y + next.y) / 2 : justShort(drawing, start.y, target);
+}
+
+function findAdjacentStrip(drawing: Drawing, row: number, down: number): Box | undefined {
+  return listStripsBetween(drawing, row, row + down)[0];
 }
 
 /** Returns a y just short of the receiver's lane, to show that the message never arrived. */
@@ -318,8 +302,4 @@ function justShort({ plot }: Drawing, from: number, to: number): number {
   const passed = plot.rows.filter(({ y }) => (y - from) * (y - to) < 0);
   const room = Math.min(Math.abs(gap), ...passed.map(({ y }) => Math.abs(y - to)));
   return to - Math.sign(gap) * Math.min(26, room * 0.3);
-}
-
-function nearSide({ top, bottom }: PartitionStrip, from: number): number {
-  return from < top ? top - 5 : bottom + 5;
 }
