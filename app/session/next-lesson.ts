@@ -37,7 +37,10 @@ export function followStarters(): void {
 
 /** @param list lesson ids in the order that the user follows; by default each system's own */
 export function linkToLesson(id: string, list: readonly string[] = ALL_LESSONS): string {
-  return isFirstOfSystem(id, list, (one) => one) ? withIntroduction(`#/${id}`) : `#/${id}`;
+  const featured = CARDS.find((card) => card.id === id)?.featured;
+  const query = featured ? `?variant=${featured}${skipsQuestions.isSet() ? '' : '&ask'}` : '';
+  const href = `#/${id}${query}`;
+  return isFirstOfSystem(id, list, (one) => one) ? withIntroduction(href) : href;
 }
 
 /** @param list the links of the course's steps, except its views */

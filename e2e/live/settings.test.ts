@@ -20,7 +20,7 @@ test('Figure 8 opens in Present, and More returns to the run', async ({ page }) 
   await enter(page, 'crash S1');
   const fingerprint = await getFingerprint(page);
   await press(page, 'Present', 'More', /Figure 8/);
-  await expect(page).toHaveURL(/raft\/figure-8.*present/);
+  await expect(page).toHaveURL(/raft\/figure-8\?variant=paper&.*present/);
   await expect(caption(page)).toContainText('Figure 8');
   await press(page, 'More');
   await button(page, 'Back to the live cluster').last().click();

@@ -4,9 +4,13 @@ import { listCells, formatAnswer } from '../../sim-core/sketches/notation/answer
 import { listNumberedSteps, writePack } from '../../sim-core/teaching/pack.ts';
 import { readPack } from '../../sim-core/teaching/read-pack.ts';
 import { completeSketchStep, poseSketch } from '../../sim-core/teaching/sketch-texts.ts';
+import { findStepAnswer } from '../../sim-core/teaching/step-answers.ts';
+import { getStepId } from '../../sim-core/teaching/step-id.ts';
 import { ASSIGNMENTS } from '../assignments/all.ts';
 import { CATALOGUE } from '../catalogue.ts';
 import { COURSES } from './all.ts';
+import { SEMESTER } from './semester.ts';
+import { SYLLABUS } from './syllabus.ts';
 
 const LESSON_IDS = CATALOGUE.map(({ id }) => id);
 
@@ -87,4 +91,14 @@ it.each([
 it('has ninety minutes of steps in the single lecture', () => {
   const minutes = COURSES[0]!.steps.map((step) => step.minutes ?? 0);
   expect(minutes.reduce((sum, one) => sum + one, 0)).toBe(90);
+});
+
+it.each([SEMESTER, SYLLABUS])('$id counts an answer to its released step on Figure 8', (course) => {
+  const lesson = CATALOGUE.find(({ id }) => id === 'raft/figure-8');
+  const step = course.steps.find((one) => one.lesson === lesson.id);
+  expect(step.variant).toBe(lesson.featured);
+  const given = { lesson: lesson.id, variant: 'counts-old-terms', seed: 930, parameters: {} };
+  const stepId = getStepId({ lesson: lesson.id });
+  for (const answer of [given, { ...given, course: course.id, stepId }])
+    expect(findStepAnswer(course, step, lesson, [answer])).toBe(answer);
 });

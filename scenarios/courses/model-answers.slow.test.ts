@@ -10,7 +10,7 @@ it.each([
   ['locks/lease', 'writes-checked', 6, 'update-lost'],
   ['raft/forgotten-vote', 'in-memory', 1, 'two-leaders-in-a-term'],
   ['raft/truncation', 'always', 24, 'committed-entry-lost'],
-  ['raft/figure-8', 'counts-old-terms', 930, 'committed-entry-overwritten'],
+  ['raft/figure-8', 'paper', 930, 'committed-entry-overwritten'],
 ])('%s, %s, seed %i violates %s', (scenario, variant, seed, claim) => {
   expect(listViolations({ scenario, variant, seed })).toContain(claim);
 });

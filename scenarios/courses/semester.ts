@@ -5,7 +5,7 @@
  */
 import type { Pack, SketchStep, Step } from '../../sim-core/teaching/pack.ts';
 import { prose } from '../shared/vocabulary.ts';
-import { NOTES } from './semester-notes.ts';
+import { createLessonStep } from './lesson-step.ts';
 import { CLOCK_SKETCHES, CONSISTENCY_SKETCHES, CUT_SKETCHES, RAFT_SKETCHES } from './sketches.ts';
 
 interface Week {
@@ -174,8 +174,7 @@ export const SEMESTER: Pack = {
 
 function listSteps({ title, goals, family, lessons, sketches = [], task }: Week): readonly Step[] {
   const steps = lessons.split(' ').map((name): Step => {
-    const lesson = name.includes('/') ? name : `${family}/${name}`;
-    return { lesson, text: NOTES[lesson] ?? '' };
+    return createLessonStep(name.includes('/') ? name : `${family}/${name}`);
   });
   return [{ heading: title, text: `Goals: ${goals}\n\nTo submit: ${task}` }, ...steps, ...sketches];
 }

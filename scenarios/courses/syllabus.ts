@@ -1,7 +1,7 @@
 /** A fourteen-week course in the order of a typical university syllabus. */
 import type { Pack, Step } from '../../sim-core/teaching/pack.ts';
 import { prose } from '../shared/vocabulary.ts';
-import { NOTES } from './semester-notes.ts';
+import { createLessonStep } from './lesson-step.ts';
 import { CLASSIC_NOTES, WEEKS, type Week } from './syllabus-weeks.ts';
 
 export const SYLLABUS: Pack = {
@@ -24,7 +24,7 @@ function listAssignments(): readonly Step[] {
 function listSteps(week: Week, index: number): readonly Step[] {
   const { title, goals, lessons, sketches = [], assignment } = week;
   const steps = lessons.split(' ').map((name): Step => {
-    if (name.includes('/')) return { lesson: name, text: NOTES[name] ?? '' };
+    if (name.includes('/')) return createLessonStep(name);
     return { lesson: `classics/${name}`, text: CLASSIC_NOTES[name] ?? '' };
   });
   const task = assignment ? `\n\nCoding assignment: #/assignments?open=${assignment}` : '';

@@ -70,6 +70,8 @@ export interface Lesson {
   readonly seed: number;
   /** The first variant is the default. */
   readonly variants: readonly Variant[];
+  /** The variant that the catalogue opens, if released links keep another as the default. */
+  readonly featured?: string;
   readonly parameters: readonly Parameter[];
   /** Diagram emphasis. If omitted, everything is drawn with equal weight. */
   readonly picture?: DiagramOptions;
@@ -204,6 +206,7 @@ export interface LessonCard extends Pick<
   | 'question'
   | 'source'
   | 'seed'
+  | 'featured'
   | 'parameters'
 > {
   /** Only the first variant has its `rule`. */
@@ -220,13 +223,14 @@ export function toParameterCard({ title: _, ...card }: Parameter): ParameterCard
 
 export function toLessonCard(lesson: Lesson): LessonCard {
   const { id, title, theme, question, source, seed, parameters, variants, claims } = lesson;
-  const { code, concept, alsoCalled, level, setting } = lesson;
+  const { code, concept, alsoCalled, level, setting, featured } = lesson;
   return {
     ...(code ? { code } : {}),
     ...(concept ? { concept } : {}),
     ...(alsoCalled ? { alsoCalled } : {}),
     ...(level ? { level } : {}),
     ...(setting ? { setting } : {}),
+    ...(featured ? { featured } : {}),
     id,
     title,
     theme,
@@ -289,6 +293,10 @@ export interface Variant {
   readonly story: readonly Beat[];
   /** Text shown instead of the story if the race does not occur in the run. */
   readonly otherwise?: string;
+  /** The variant that fixes this one, if that is not the lesson's `fix.variant`. */
+  readonly fix?: string;
+  /** A variant whose run ends in another way. `picture.logs` also draws the logs of that ending. */
+  readonly alternative?: string;
 }
 
 /**

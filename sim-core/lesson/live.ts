@@ -120,6 +120,8 @@ export interface Suggestion {
   readonly parameters?: PartialSpec['parameters'];
   /** A lesson to open live, in place of steps. */
   readonly lesson?: string;
+  /** That lesson's variant, if it is not the default. */
+  readonly variant?: string;
   /** The time to skip before the first step. */
   readonly delay?: Micros;
   readonly steps: readonly SuggestedStep[];

@@ -55,7 +55,8 @@ export interface OpenRecording {
 }
 
 /** A recording with its spec, so that it can be rerun or edited. */
-export interface OpenRun extends OpenRecording, Pick<RunPayload, 'tolerates' | 'diagnoses'> {
+export interface OpenRun
+  extends OpenRecording, Pick<RunPayload, 'tolerates' | 'diagnoses' | 'alternative'> {
   readonly spec: RunSpec;
   readonly lesson: Lesson;
   readonly variant: Variant;
@@ -131,6 +132,7 @@ export function openRun(payload: ShownPayload): OpenRun {
     ...(payload.historyModel && { historyModel: payload.historyModel }),
     ...(payload.tolerates && { tolerates: payload.tolerates }),
     ...(payload.diagnoses && { diagnoses: payload.diagnoses }),
+    ...(payload.alternative && { alternative: payload.alternative }),
     ...(payload.lines && { lines: payload.lines }),
   };
 }

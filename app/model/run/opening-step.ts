@@ -29,9 +29,15 @@ export function writeStep(run: FigureSource, step: number | null): number | unde
 const MAX_LOAD = { small: 38, besideCode: 48 } as const;
 
 export function isCrowded(
-  { trace, spec }: FigureSource & { readonly spec?: RunSpec | null },
+  {
+    trace,
+    spec,
+    alternative,
+  }: FigureSource & { readonly spec?: RunSpec | null; readonly alternative?: unknown },
   isSmall = isPhone(),
 ): boolean {
+  // Only the overview has the logs of both endings, which are the point of such a run.
+  if (alternative && !isSmall) return false;
   const figure = getFigure(trace);
   const own = spec?.code === undefined || trace.data.isStepwise ? Infinity : MAX_LOAD.besideCode;
   return figure?.isCrowded === true || (figure?.load ?? 0) > (isSmall ? MAX_LOAD.small : own);

@@ -93,7 +93,7 @@ export function findFix({ lesson, variant, spec }: OpenRun): OfferedFix | null {
   // The fix's own seed replaces only the lesson's seed, not one that a user has chosen.
   const seed = spec.seed === lesson.seed ? (fix.seed ?? spec.seed) : spec.seed;
   return {
-    variant: lesson.variants.find(({ id }) => id === fix.variant) ?? null,
+    variant: lesson.variants.find(({ id }) => id === (variant.fix ?? fix.variant)) ?? null,
     text: fix.text,
     seed,
   };

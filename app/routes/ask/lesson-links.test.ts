@@ -7,7 +7,7 @@ const INTRO = 'story.stage=intro&story.step=1';
 it('introduces a system before its first lesson only', () => {
   expect(linkToLesson('raft/election')).toBe(`#/raft/election?${INTRO}`);
   expect(linkToLesson('classics/paxos')).toBe(`#/classics/paxos?${INTRO}`);
-  expect(linkToLesson('raft/figure-8')).toBe('#/raft/figure-8');
+  expect(linkToLesson('raft/figure-8')).toBe('#/raft/figure-8?variant=paper&ask');
   expect(linkToLesson('locks/lease')).toBe('#/locks/lease');
   expect(linkToLesson('raft/figure-8', ['locks/lease', 'raft/figure-8'])).toContain(INTRO);
 });

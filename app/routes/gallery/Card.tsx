@@ -127,17 +127,18 @@ function Placeholder() {
   );
 }
 
-/** Shows the rate for the default variant, and for a safe variant if there is one. */
+/** Shows the rate for the variant that the card opens, and for a safe variant if there is one. */
 function Variants({ lesson }: { readonly lesson: LessonCard }) {
   const rates = lesson.variants.map((variant) => ({
     variant,
     rate: describeRaceRate(lesson, variant),
   }));
-  const first = rates[0];
-  const safe = rates.find(({ rate }) => rate === 'no run');
+  const start = rates.findIndex(({ variant }) => variant.id === lesson.featured);
+  const [first, ...others] = rates.slice(Math.max(0, start));
+  const safe = others.find(({ rate }) => rate === 'no run');
   return (
     <dl className={styles['rates']}>
-      {[first, safe === first ? undefined : safe].map(
+      {[first, first?.rate === 'no run' ? undefined : safe].map(
         (shown) =>
           shown && (
             <div key={shown.variant.id}>

@@ -43,7 +43,7 @@ export function useFirstRun(
 
 function showFirstRun(lesson: LessonCard, show: (first: FirstRun) => void): () => void {
   const { id: scenario, seed } = lesson;
-  const variant = lesson.variants[0]?.id ?? '';
+  const variant = lesson.featured ?? lesson.variants[0]?.id ?? '';
   const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
   const request = requestRun(spec);
   // The card works without a thumbnail. The lab reports the error when the run is opened.

@@ -116,7 +116,8 @@ async function take(step: NextStep, at: ClientPoint): Promise<void> {
 }
 
 function start(suggestion: Suggestion): Promise<void> {
-  return suggestion.lesson ? visitLesson(suggestion.lesson) : startSuggestion(suggestion);
+  const { lesson, variant } = suggestion;
+  return lesson ? visitLesson(lesson, variant) : startSuggestion(suggestion);
 }
 
 async function skipWait(): Promise<void> {

@@ -11,14 +11,14 @@ export const BACK = 'Back to the live cluster';
 const visit = createTabValue('lightcone.lesson-visit');
 
 /** Present and an embed stay as they are. Pausing writes the URL, to which Back returns. */
-export async function visitLesson(scenario: string): Promise<void> {
+export async function visitLesson(scenario: string, variant?: string): Promise<void> {
   await pauseLive();
   const { spec } = live.getState();
   if (!spec) return;
   visit.set(`${scenario} ${spec.scenario}`);
   const { time: _, ...fields } = getLiveFields();
   location.hash = writeLink({
-    spec: { scenario, parameters: {}, interventions: [] },
+    spec: { scenario, ...(variant && { variant }), parameters: {}, interventions: [] },
     view: { ...fields, screen: 'live' },
   });
 }

@@ -2,10 +2,11 @@
  * Insets: small drawings below the lanes. This file selects a run's inset and gives its height, so
  * that the page can reserve the space before the code that draws the inset has loaded.
  */
+import type { TraceData } from '../../../sim-core/trace/columns.ts';
 import { readDrawing } from '../../../sim-core/trace/drawings.ts';
 import { listSteps, type Step } from '../../model/figure/steps.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { hasSpec, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
 import { countLogs } from '../../model/trace-index/logs/log-parts.ts';
 
 export type Inset = LogsInset | DeadlockInset | GraphInset;
@@ -20,6 +21,8 @@ export interface LogsInset {
 interface InsetStep {
   readonly step: Step;
   readonly caption: string;
+  /** Present if the logs are those of the run's other ending, which branches off after `step`. */
+  readonly elsewhere?: { readonly trace: TraceData; readonly event: number };
 }
 
 /** The wait-for cycle of a deadlock. */
@@ -89,7 +92,26 @@ function findLogSteps(run: OpenRecording): LogsInset | null {
     const caption = chosen.find((one) => one.step.text === written)?.caption;
     return caption === undefined ? [] : { step, caption };
   });
-  return steps.length > 0 ? { kind: 'logs', steps, servers: countLogs(run.trace) } : null;
+  if (steps.length === 0) return null;
+  return { kind: 'logs', steps: addOtherEnding(run, steps), servers: countLogs(run.trace) };
+}
+
+/** Adds the logs that only the variant's alternative has, in the order of the lesson's list. */
+function addOtherEnding(run: OpenRun, own: readonly InsetStep[]): readonly InsetStep[] {
+  const { lesson, variant, alternative } = run;
+  const story = lesson.variants.find(({ id }) => id === variant.alternative)?.story;
+  if (!alternative || !story) return own;
+  const steps: InsetStep[] = [];
+  let branch: Step | undefined;
+  for (const { step: beat, caption } of lesson.picture?.logs ?? []) {
+    const event = alternative.events[story.findIndex(({ text }) => text === beat.text)] ?? -1;
+    const mine = own.find(({ step }) => variant.story[step.authored ?? -1]?.text === beat.text);
+    if (mine && event >= 0) branch = mine.step;
+    const elsewhere = { trace: alternative.trace, event };
+    if (mine) steps.push(mine);
+    else if (branch && event >= 0) steps.push({ step: branch, caption, elsewhere });
+  }
+  return steps;
 }
 
 function findGraph({ trace }: OpenRecording): GraphInset | null {

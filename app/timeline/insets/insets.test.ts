@@ -14,6 +14,34 @@ describe('the logs at each step', () => {
     await expect(`${describeInset(run).join('\n')}\n`).toMatchFileSnapshot('testdata/figure-8.txt');
   });
 
+  it.each(['paper', 'paper-d', 'paper-e'])('are the paper’s five panels in %s', (variant) => {
+    const panels = describeInset(sampleRun({ ...run.spec, variant, seed: variant.length }));
+    const readTerms = (text: string) =>
+      text
+        .split(/S\d(?:, \w+)*: /)
+        .slice(1)
+        .map((log) => log.match(/(?<=#\d term )\d/g).join(''))
+        .join(' ');
+    expect(panels.map(readTerms)).toEqual([
+      '12 12 1 1 1',
+      '12 12 1 1 13',
+      '124 12 12 1 13',
+      '13 13 13 13 13',
+      '124 124 124 1 13',
+    ]);
+    expect(panels[2].includes('"a", committed')).toBe(variant === 'paper');
+    expect(panels[4]).toContain('"c", committed');
+    const elsewhere = panels.findIndex((text) => text.startsWith('Another run'));
+    expect(elsewhere).toBe(variant === 'paper-e' ? 3 : 4);
+  });
+
+  it('show no other ending once the run is edited', () => {
+    const fault = { type: 'partition', wall: { type: 'groups', groups: [['S2'], ['S5']] } };
+    const interventions = [{ do: 'fault', at: 1_280_000, fault }];
+    const panels = describeInset(sampleRun({ ...run.spec, variant: 'paper-e', interventions }));
+    expect(panels.join()).not.toContain('Another run');
+  });
+
   it('commit no old entry in the fixed variant', () => {
     const [, , copied, overwritten] = describeInset(openLesson('raft/figure-8', 1));
     expect(copied).toContain('S4, leader: #1 term 1 "a". S5: #1 term 1 "a"');

@@ -2,7 +2,7 @@
  * Layout of the logs at several story steps, side by side, as in Figure 8 of the Raft paper (Ongaro
  * and Ousterhout, 2014). Each grid has a row per server and a column per log index.
  */
-import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import {
   describeStepLogs,
   readStepLogs,
@@ -21,7 +21,12 @@ const NAME_PADDING = 18;
 
 export function layOutLogGrids(trace: Trace, inset: LogsInset, width: number): InsetScene {
   const tiling = tileGrids(inset, width);
-  const steps = inset.steps.map((one) => ({ ...one, logs: readStepLogs(trace, one.step.event) }));
+  const steps = inset.steps.map(({ step, caption, elsewhere }) => {
+    const logs = elsewhere
+      ? readStepLogs(openTrace(elsewhere.trace), elsewhere.event)
+      : readStepLogs(trace, step.event);
+    return { step, caption, logs, isElsewhere: elsewhere !== undefined };
+  });
   const names = steps.flatMap(({ logs }) => logs.servers.map(({ name }) => measure(name, 'value')));
   const nameWidth = Math.max(0, ...names) + NAME_PADDING;
   const room = tiling.width - GAP - nameWidth;
@@ -29,14 +34,18 @@ export function layOutLogGrids(trace: Trace, inset: LogsInset, width: number): I
   const columns = Math.max(1, Math.min(longest, Math.floor(room / COLUMN.least)));
   const columnWidth = Math.min(COLUMN.most, Math.floor(room / columns));
   const margin = (width - tiling.perLine * tiling.width) / 2;
-  const grids = steps.map(({ step, caption, logs }, position) => {
+  const grids = steps.map(({ step, caption, logs, isElsewhere }, position) => {
     const { event, number } = step;
     const left = Math.round(margin + (position % tiling.perLine) * tiling.width);
     const top = Math.floor(position / tiling.perLine) * tiling.height;
     const grid: LogGrid = {
       origin: { x: left + GAP / 2, y: top },
-      step,
-      caption: wrap(caption, 'words', tiling.width - GAP),
+      step: isElsewhere ? null : step,
+      caption: wrap(
+        isElsewhere ? `${caption} (another run)` : caption,
+        'words',
+        tiling.width - GAP,
+      ),
       logs,
       first: findFirstColumn(logs, columns),
       columns,
@@ -46,7 +55,8 @@ export function layOutLogGrids(trace: Trace, inset: LogsInset, width: number): I
       isPlain: false,
     };
     const box = { left, top, right: left + tiling.width, bottom: top + tiling.height };
-    return { grid, box, event, text: `Step ${number}: ${caption}. ${describeStepLogs(logs)}` };
+    const title = isElsewhere ? `Another run, after step ${number}` : `Step ${number}`;
+    return { grid, box, event, text: `${title}: ${caption}. ${describeStepLogs(logs)}` };
   });
   const keyOrigin = { x: margin + GAP / 2, y: tiling.lines * tiling.height + GRID.key / 2 - 2 };
   return {

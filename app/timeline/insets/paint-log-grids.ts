@@ -25,7 +25,8 @@ export interface LogTable {
 }
 
 export interface LogGrid extends LogTable {
-  readonly step: Step;
+  /** Null for the logs of another run. */
+  readonly step: Step | null;
   /** Lines. */
   readonly caption: readonly string[];
 }
@@ -33,7 +34,8 @@ export interface LogGrid extends LogTable {
 export function paintGrid(brush: Brush, grid: LogGrid, palette: Palette): void {
   const { origin, logs, step } = grid;
   const disc = { x: origin.x + 11, y: origin.y + GRID.head - 12 };
-  steps.paint(brush, { steps: [{ ...disc, anchor: disc, step }] }, palette);
+  if (step) steps.paint(brush, { steps: [{ ...disc, anchor: disc, step }] }, palette);
+  else write(brush, 'or', { ...disc, align: 'center', font: 'value', color: palette.ink });
   paintLogTable(brush, grid, palette);
   const below = { x: origin.x, y: getCellCentre(grid, logs.servers.length, 0).y + 3 };
   writeLines(brush, grid.caption, { ...below, align: 'left', font: 'words', color: palette.ink });

@@ -72,7 +72,7 @@ describe.each(LATENESSES)('with each step %i ms late', (lateness) => {
 
 test('Figure 8 overwrites a committed entry', () => {
   expect(find('Figure 8').lesson).toBe(figure8.lesson.id);
-  const player = startLive(figure8);
+  const player = startLive(figure8, { variant: find('Figure 8').variant });
   expect(player.view.narration.intro.reason).toContain('Figure 8');
   const { verdicts } = unwrap(player.advance(player.setup.scriptEnds));
   const verdict = verdicts.find(({ claim }) => claim === 'committed-entry-overwritten');

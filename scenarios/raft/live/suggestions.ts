@@ -143,5 +143,5 @@ export const SUGGESTIONS: readonly Suggestion[] = [
       },
     ],
   },
-  { title: 'Lose a commit in Figure 8', lesson: 'raft/figure-8', steps: [] },
+  { title: 'Lose a commit in Figure 8', lesson: 'raft/figure-8', variant: 'paper', steps: [] },
 ];

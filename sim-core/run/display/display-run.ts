@@ -55,6 +55,7 @@ export interface RunPayload {
   readonly links: LinkKind;
   /** The story of this run, in the order of its events. */
   readonly beats: readonly LocatedBeat[];
+  readonly alternative?: AlternativeRun;
   /** True if the run solves the lesson's challenge. */
   readonly solved: boolean;
   readonly notApplied: readonly NotApplied[];
@@ -69,6 +70,13 @@ export interface RunPayload {
    * suitable point at which to ask.
    */
   readonly question: PosedQuestion | null;
+}
+
+/** The run of the variant's `alternative`, with the same seed. An edited run has none. */
+export interface AlternativeRun {
+  readonly trace: TraceData;
+  /** The event of each beat of that variant's story, or -1. */
+  readonly events: readonly number[];
 }
 
 export type { LocatedBeat };
@@ -133,6 +141,7 @@ export function runForDisplay(
       run: { trace: openTrace(trace), verdicts, watch },
       runUnedited: () => runUnedited(shown),
     }),
+    ...runAlternative(shown),
     ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
@@ -161,6 +170,15 @@ export function runUnedited({ scenario, spec, cluster }: PreparedRun): WatchedRu
   const options = { record: true, skipFingerprint: true, recorder: { event: watch.see } };
   const result = runCluster(cluster, { ...spec, interventions: [] }, options);
   return { trace: openTrace(addGuide(scenario, result)), verdicts: result.verdicts, watch };
+}
+
+function runAlternative({ scenario, spec }: PreparedRun): Pick<RunPayload, 'alternative'> {
+  const variant = scenario.lesson.variants.find(({ id }) => id === spec.variant)?.alternative;
+  if (!variant || spec.interventions.length > 0 || spec.ends !== undefined) return {};
+  const prepared = prepareRun([scenario], { ...spec, variant });
+  assert(prepared.ok, 'a variant’s alternative is a variant of its lesson');
+  const { trace, verdicts, watch } = runUnedited(prepared.value);
+  return { alternative: { trace: trace.data, events: watch.found(verdicts) } };
 }
 
 function addGuide(scenario: Scenario, { trace }: RunResult): TraceData {

@@ -37,6 +37,8 @@ export function readStepLogs(trace: Trace, event: number): StepLogs {
   const { columns, packed, rows, leader } = logTableAt(trace, event);
   const leaderName = trace.kind(event) === 'crash' ? logTableAt(trace, first - 1).leader : leader;
   const applied = getAppliedEntries(trace);
+  const isCommitted = (index: number, term: number): boolean =>
+    (applied.get(`${index} ${term}`) ?? Infinity) <= last;
   const losses = getLogLosses(trace).filter(({ step }) => first <= step && step <= last);
   const ends = rows.map(({ cells, snapshot }) => {
     return Math.max(cells.findLastIndex(Boolean) + 1, snapshot?.columns ?? 0);
@@ -46,11 +48,14 @@ export function readStepLogs(trace: Trace, event: number): StepLogs {
     const entries = indices.map((index, column): StepEntry | null => {
       const cell = cells[column];
       if (!cell) return null;
+      const loss = losses.find((one) => one.lane === lane && one.index === index);
       return {
         term: cell.term,
         label: cell.label,
-        isCommitted: (applied.get(`${index} ${cell.term}`) ?? Infinity) <= last,
-        replaced: losses.find((loss) => loss.lane === lane && loss.index === index) ?? null,
+        isCommitted: isCommitted(index, cell.term),
+        replaced: loss
+          ? { ...loss, committed: loss.committed || isCommitted(index, loss.term) }
+          : null,
       };
     });
     const compacted = snapshot?.columns ?? 0;

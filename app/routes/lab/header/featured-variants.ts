@@ -10,6 +10,12 @@ export function listFeaturedVariants(
   { variants, fix }: Pick<Lesson, 'variants' | 'fix'>,
   chosen: string,
 ): readonly Variant[] {
+  // A variant that names its own fix is shown with that fix.
+  const bug = variants.find(
+    (one) => one.fix && [one.id, one.fix, one.alternative].includes(chosen),
+  );
+  const partner = variants.find(({ id }) => id === (chosen === bug?.id ? bug.fix : chosen));
+  if (bug && partner) return [bug, partner];
   const [first, ...others] = variants;
   const fixed =
     others.find(({ id }) => id === fix?.variant) ?? others.find(({ kind }) => kind === 'fixed');

@@ -57,7 +57,7 @@ const expectation: z.ZodMiniType<Expectation> = z.discriminatedUnion('is', [
   z.object({ is: z.literal('breaks'), isObservation: mark }),
 ]);
 
-const variant = objectOf<Omit<Variant, 'otherwise'>>({
+const variant = objectOf<Omit<Variant, 'otherwise' | 'fix' | 'alternative'>>({
   id: word,
   title: text,
   kind: z.exactOptional(z.enum(['buggy', 'tempting', 'fixed', 'correct'])),

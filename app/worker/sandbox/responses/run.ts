@@ -74,6 +74,7 @@ export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload
     skipped: absent,
     tolerates: absent,
     diagnoses: absent,
+    alternative: absent,
     question: z.nullable(createQuestionSchema(trace.length)),
   });
   const run = { ...parse(schema, value), trace };

@@ -2,11 +2,13 @@
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_OVERWRITTEN,
+  ONE_LEADER,
   SAFETY,
 } from '../../protocol/claims/claim-words.ts';
-import { holds, prose, sometimes, type Lesson } from '../../../shared/vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Lesson } from '../../../shared/vocabulary.ts';
 import { citeThesis } from '../readings.ts';
 import { raftPaper, safe } from '../safe.ts';
+import { PAPER_LOG_STEPS, PAPER_STORIES } from './paper-story.ts';
 import { LOG_STEPS, NO_OP_STORY, OLD_TERMS_STORY, OWN_TERM_STORY } from './story.ts';
 
 const NOTHING_REPLACED = prose`No committed entry was overwritten this time. An overwrite happens in
@@ -19,7 +21,7 @@ export const lesson: Lesson = {
   alsoCalled: ['overwritten log entry', 'commit rule'],
   theme: 'consensus',
   level: 'advanced',
-  setting: prose`S1 to S5 are Raft servers, and A is a client that keeps writing. As in Figure 8
+  setting: prose`S1 to S5 are Raft servers, and clients such as A write to them. As in Figure 8
     of the paper, each new leader reaches only some of the others, and soon crashes and restarts.`,
   explanation: prose`Voters compare the term of the last log entry first, and length second. So an
     entry from an old term can be on a majority and still lose to a single entry from a newer term.
@@ -40,8 +42,12 @@ export const lesson: Lesson = {
       last entries. That leader then overwrites the index with its own entry on all servers.`,
     prose`So a leader counts replicas only for entries of its own term. Committing such an entry
       also commits the older entries, because they come earlier in the log.`,
-    prose`Crashing servers at random did not trigger this bug in a thousand runs. So the faults here
-      are targeted: each new leader reaches only a few of the others and crashes 120 ms later.`,
+    prose`The variants that follow the paper have its servers and terms on every seed, because
+      timeouts, partitions and crashes steer them. A server that restarts has missed a term, so it
+      loses one election first.`,
+    prose`Crashing servers at random did not trigger this bug in a thousand runs. So the other
+      variants target their faults: each new leader reaches only a few of the others and crashes
+      120 ms later.`,
     prose`A leader that starts its term with a no-op *hides* the bug. Any message that carries an
       old entry also carries the no-op after it, so the old entry never reaches a majority without
       the no-op. Nothing breaks, but the rule is still wrong. The rule would fail as soon as
@@ -59,9 +65,10 @@ export const lesson: Lesson = {
     why: prose`Without that message no committed entry is overwritten. The rule is still wrong.`,
   },
   seed: 930,
+  featured: 'paper',
   parameters: [],
-  picture: { logs: LOG_STEPS },
-  claims: [COMMITTED_ENTRY_OVERWRITTEN, A_COMMAND_COMMITS, ...SAFETY],
+  picture: { logs: [...LOG_STEPS, ...PAPER_LOG_STEPS] },
+  claims: [COMMITTED_ENTRY_OVERWRITTEN, A_COMMAND_COMMITS, ONE_LEADER, ...SAFETY],
   variants: [
     {
       id: 'counts-old-terms',
@@ -100,6 +107,46 @@ export const lesson: Lesson = {
       ends: 'hidden',
       expect: { ...safe, 'committed-entry-overwritten': holds, 'a-command-commits': holds },
       story: NO_OP_STORY,
+    },
+    {
+      id: 'paper',
+      title: 'paper: old terms',
+      kind: 'buggy',
+      rule: prose`The leaders are the paper’s, and this Raft has one bug: a leader commits and
+        applies any entry that a majority has, even from an earlier term.`,
+      ends: 'overwritten',
+      expect: {
+        ...safe,
+        'leader-completeness': breaks,
+        'state-machine-safety': breaks,
+        'committed-entry-overwritten': breaks,
+        'one-leader': holds,
+      },
+      story: PAPER_STORIES.oldTerms,
+      fix: 'paper-d',
+      alternative: 'paper-e',
+    },
+    {
+      id: 'paper-d',
+      title: 'paper: own term only',
+      kind: 'fixed',
+      rule: prose`The leaders are the paper’s, and this is standard Raft without the no-op: a leader
+        counts copies only for entries of its own term.`,
+      ends: 'safe',
+      expect: { ...safe, 'committed-entry-overwritten': holds, 'one-leader': holds },
+      story: PAPER_STORIES.ownTerm,
+      alternative: 'paper-e',
+    },
+    {
+      id: 'paper-e',
+      title: 'paper: ending (e)',
+      kind: 'fixed',
+      rule: prose`The leaders are the paper’s, with its ending (e), and this is standard Raft
+        without the no-op: a leader counts copies only for entries of its own term.`,
+      ends: 'safe',
+      expect: { ...safe, 'committed-entry-overwritten': holds, 'one-leader': holds },
+      story: PAPER_STORIES.replicated,
+      alternative: 'paper-d',
     },
   ],
 };

@@ -16,13 +16,27 @@ import sampled from './outcomes.json' with { type: 'json' };
 /** Majority of five servers. */
 const MAJORITY = 3;
 
+const SITUATION = prose`An entry has just reached three of the five servers, though the leader may
+  not know that yet. The entry may be from an earlier term than the leader’s, and more leaders will
+  crash.`;
+
+const PANEL_C = prose`S1 leads term 4, and its entry 2, of term 2, has just reached a third server.
+  S5’s entry 2 is of term 3.`;
+const ENDING_D = `${PANEL_C} S1 will learn of the three copies and crash, and S5 will campaign.`;
+
+/** The paper's run is fixed, so the question says which faults follow. */
+const PAPER_SITUATIONS: Readonly<Record<string, string>> = {
+  paper: ENDING_D,
+  'paper-d': ENDING_D,
+  'paper-e': prose`${PANEL_C} S1 will copy an entry of term 4 to S2 and S3 and crash, and S5 will
+    campaign.`,
+};
+
 export const question: Question = {
   stop: (run) => run.events[(findMajoritySpread(run)?.event.index ?? Infinity) + 1] ?? null,
 
-  ask: () => ({
-    text: prose`An entry has just reached three of the five servers, though the leader may not know
-      that yet. The entry may be from an earlier term than the leader’s, and more leaders will
-      crash.`,
+  ask: ({ variant }) => ({
+    text: PAPER_SITUATIONS[variant] ?? SITUATION,
     choices: [
       { text: 'The entry stays in the log for good', because: 'Three of five are a majority.' },
       {
@@ -91,6 +105,10 @@ function explainSurvival(variant: string, isOld: boolean): string {
       'A newer entry was replicated along with this one. A server that has neither entry cannot ' +
       'win.'
     );
+  }
+  if (variant === 'paper-e') {
+    return prose`S1’s entry of term 4 reached a majority, which committed the entries before it.
+      S5’s log ends in term 3, so S2 and S3 deny it their votes.`;
   }
   return isOld
     ? 'Every later leader happened to have the entry. As an entry of an older term, it could ' +

@@ -1,6 +1,7 @@
 /**
  * Figure 8 scenario. Five servers run under a nemesis: each new leader reaches only some of the
  * others and then crashes. This produces the sequence of leaders in Figure 8 without scripting it.
+ * The paper's own run is in `paper-cluster.ts`.
  */
 import { ms } from '../../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
@@ -14,11 +15,13 @@ import {
 } from '../../../../sim-core/network/faults.ts';
 import { safety } from '../../protocol/claims/claims.ts';
 import { aCommandCommits, committedEntryOverwritten } from '../../protocol/claims/commit-claims.ts';
+import { oneLeader } from '../../protocol/claims/election-claims.ts';
 import { raftClient, raftServer, register, type RaftOptions } from '../../protocol/index.ts';
 import type { Cluster, Scenario, MinimalModel } from '../../../../sim-core/lesson/scenario.ts';
 import { selectClaims, drop, lookUp } from '../../../shared/vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
+import { buildPaperCluster } from './paper-cluster.ts';
 import { question } from './question.ts';
 import { disconnected, smallCluster, threeServers, writesOnce } from '../minimal-model.ts';
 
@@ -26,6 +29,13 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'commitsOldTerms' | 'appe
   'counts-old-terms': { commitsOldTerms: true, appendsNoOp: false },
   'counts-its-own-term': { commitsOldTerms: false, appendsNoOp: false },
   'counts-old-terms-behind-a-no-op': { commitsOldTerms: true, appendsNoOp: true },
+};
+
+/** The variants that follow the paper: whose rules each has, and the panel that follows (c). */
+const PAPER: Readonly<Record<string, { readonly rules: string; readonly ending: 'd' | 'e' }>> = {
+  paper: { rules: 'counts-old-terms', ending: 'd' },
+  'paper-d': { rules: 'counts-its-own-term', ending: 'd' },
+  'paper-e': { rules: 'counts-its-own-term', ending: 'e' },
 };
 
 /** Number of leaders that crash. */
@@ -39,10 +49,24 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 930, change: drop('S2', 'S4', 'RequestVoteReply') },
   build,
-  minimalModel: buildMinimalModel,
+  minimalModel: (variant) => (PAPER[variant] ? null : buildMinimalModel(variant)),
+  whyNoModel: (variant) =>
+    PAPER[variant]
+      ? 'This variant follows a script. A variant with random leaders model-checks its rule.'
+      : null,
 };
 
 function build(variant: string): Cluster {
+  const paper = PAPER[variant];
+  // The paper's clients never retry, so those variants promise only that a leader is elected.
+  const claims = [committedEntryOverwritten(), aCommandCommits(), oneLeader(), ...safety()];
+  return {
+    ...(paper ? buildPaperCluster(lookUp(RULES, paper.rules), paper.ending) : buildRandom(variant)),
+    claims: selectClaims(lesson, variant, claims),
+  };
+}
+
+function buildRandom(variant: string): Omit<Cluster, 'claims'> {
   const rules = lookUp(RULES, variant);
   const servers = serverNames(5);
   const options = { ...DEFAULT_TIMES, servers, machine: register(), ...rules };
@@ -59,11 +83,6 @@ function build(variant: string): Cluster {
     nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
     network: datagrams(),
     script: nemesis(servers),
-    claims: selectClaims(lesson, variant, [
-      committedEntryOverwritten(),
-      aCommandCommits(),
-      ...safety(),
-    ]),
     ends: ms(5000),
   };
 }
