@@ -75,8 +75,11 @@ export interface LiveSettings {
   readonly suggestions: readonly Suggestion[];
   /** The pairs of nodes that talk to each other. By default, only links in use are drawn. */
   readonly wiring?: readonly (readonly [NodeId, NodeId])[];
-  /** What the timeline folds: plural nouns for the messages, and the nodes that rarely matter. */
-  readonly folds?: { readonly messages: readonly string[]; readonly nodes?: readonly NodeId[] };
+  /** What the timeline folds: plural nouns for types of message, and nodes that rarely matter. */
+  readonly folds?: {
+    readonly messages: { readonly [type: string]: string };
+    readonly nodes?: readonly NodeId[];
+  };
   /** Number of missed health checks after which a member is dropped, if it ever is. */
   readonly maxMissedChecks?: number;
   /** The command on a client's first button. By default, it is the client's first command. */

@@ -41,7 +41,7 @@ export function describeFolded(
 }
 
 /** Returns the shortest label that the messages share, apart from numbers, or else their type. */
-function nameKind(trace: Trace, messages: readonly Message[]): string {
+export function nameKind(trace: Trace, messages: readonly Message[]): string {
   const { span, request } = messages[0]!;
   if (request) return messages.length > 1 ? 'replies' : 'a reply';
   const { said, type } = trace.event(span.sent);

@@ -106,8 +106,7 @@ function orderSides(
       const isApart = index > 0 || all.some((other) => isCut(trace, moment, lane, other));
       return major.length === 0 || major.includes(lane) || isApart;
     });
-    if (isLesson ? sides.length === 1 : wiring.length > 0 && lanes.length - callers.length > 1)
-      return own;
+    if (!isLesson && wiring.length > 0 && lanes.length - callers.length > 1) return own;
     const clients = own.filter((lane) => callers.includes(lane));
     const servers = own.filter((lane) => !callers.includes(lane));
     const called = servers.filter(
@@ -116,8 +115,15 @@ function orderSides(
     const others = servers.filter((lane) => !called.includes(lane));
     if (index > 0) return [...others, ...called, ...clients];
     const above = sides.length > 1 && servers.length > 1 ? Infinity : Math.ceil(clients.length / 2);
-    return [...clients.slice(0, above), ...called, ...others, ...clients.slice(above)];
+    const around = [...clients.slice(0, above), ...called, ...others, ...clients.slice(above)];
+    if (!isLesson || sides.length > 1) return around;
+    // Two callers on one side would send their arrows through each other's rows.
+    return measureWires(around, wiring) <= measureWires(own, wiring) ? around : own;
   });
+}
+
+function measureWires(order: readonly number[], wiring: RunWindow['wiring']): number {
+  return sum(wiring, ([a = -1, b = -1]) => Math.abs(order.indexOf(a) - order.indexOf(b)));
 }
 
 /**

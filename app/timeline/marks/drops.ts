@@ -6,11 +6,13 @@
  *     ──●────●────●──  P
  *       │    ☒    ☒ 12 dropped: queue full
  */
+import { group } from 'd3-array';
+import { MAX_HISTORY } from '../../../sim-core/run/live/standing.ts';
 import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import { boxAround, distance, line, type Label, type Point } from '../../model/canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
-import { findFirst, type LabelAnchor } from '../../model/canvas/label-placer.ts';
+import { findFirst } from '../../model/canvas/label-placer.ts';
 import { getDrops, type Drop } from '../../model/trace-index/drops.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
@@ -43,29 +45,27 @@ export const drops = {
       const x = drawing.plot.xOf(drop.event);
       const row = x < area.left || x > area.right ? null : drawing.plot.rowOf(drop.event);
       if (!row || row.folded) continue;
-      const group = groups.findLast((one) => one.row === row);
-      if (group && x - group.x < TILE_SIZE + 2) group.drops.push(drop);
+      const pile = groups.findLast((one) => one.row === row);
+      if (pile && x - pile.x < TILE_SIZE + 2) pile.drops.push(drop);
       else groups.push({ row, x, drops: [drop] });
     }
     const marks = groups
       .slice(0, MAX_MARKS)
-      .map((group) => ({ pile: group, mark: layOutTile(drawing, group) }));
+      .map((pile) => ({ pile, mark: layOutTile(drawing, pile) }));
     for (const { mark } of marks) drawing.placer.block(boxAround(mark, TILE_SIZE, TILE_SIZE));
     if (drawing.furniture === 'bare') return marks.map(({ mark }) => mark);
-    const getKey = ({ row, drops }: DropGroup): string => `${row.row} ${drops[0]!.why}`;
-    const named = new Set<string>();
-    return marks.map(({ pile, mark }) => {
-      // One label stands for a lane's single drops with one reason.
-      const key = getKey(pile);
-      const mayCross =
-        pile.drops.length > 1 || pile === groups.findLast((one) => getKey(one) === key);
-      const label =
-        named.has(key) && pile.drops.length === 1
-          ? null
-          : placeLabel(drawing, pile, mark, mayCross);
-      if (label) named.add(key);
-      return { ...mark, label };
-    });
+    // One label counts all of a lane's drops with one reason.
+    const labels = new Map<DropMark, Label>();
+    const inView = marks.flatMap((one) => one.pile.drops.map((drop) => ({ ...one, drop })));
+    const kinds = group(inView, ({ pile, drop }) => `${pile.row.row} ${drop.why}`).values();
+    for (const kind of [...kinds].sort((a, b) => b.length - a.length)) {
+      const free = [...new Set(kind.map(({ mark }) => mark))].filter((mark) => !labels.has(mark));
+      const { drop, mark } = kind[0]!;
+      const texts = listTexts(drawing, drop, mark, kind.length);
+      const placed = placeLabel(drawing, free, texts);
+      if (placed) labels.set(...placed);
+    }
+    return marks.map(({ mark }) => ({ ...mark, label: labels.get(mark) ?? null }));
   },
 
   paint(brush: Brush, { drops }: Drops, palette: Palette): void {
@@ -135,28 +135,46 @@ function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup):
   };
 }
 
+/** Returns the label with its reason, and without it if its count cannot be misread. */
+function listTexts(drawing: Drawing, first: Drop, mark: DropMark, inView: number): string[] {
+  const { trace } = drawing.traceIndex;
+  const own = getDrops(trace).filter(({ event }) => trace.lane(event) === trace.lane(first.event));
+  const { length } = own.filter(({ why }) => why === first.why);
+  // An arrow that leaves from the same point is not the dropped message.
+  const isBesideArrow = getArrowLayout(drawing).front.some(({ points }) => points[0]?.x === mark.x);
+  const verb = mark.hadArrived ? 'dropped' : 'not sent';
+  const single = isBesideArrow ? `another message ${verb}` : verb;
+  // A live run's window forgets the older drops.
+  const isOpen = drawing.plot.isLive && own.length >= MAX_HISTORY;
+  const total = isOpen ? `${Math.min(length, MAX_HISTORY)} or more` : length;
+  const summary =
+    length === 1 ? single : `${total} dropped${inView < length && !isOpen ? ' in all' : ''}`;
+  const full = `${summary}: ${REASON_LABELS[first.why] ?? first.why}`;
+  return length === own.length || length === 1 ? [full, summary] : [full];
+}
+
+/** Places a text beside a tile or, for a row of tiles, beyond it. */
 function placeLabel(
   drawing: Drawing,
-  { drops: groupDrops }: DropGroup,
-  { x, y, hadArrived }: DropMark,
-  mayCross: boolean,
-): Label | null {
-  // An arrow that leaves from the same point is not the dropped message.
-  const isBesideArrow = getArrowLayout(drawing).front.some(({ points }) => points[0]?.x === x);
-  const verb = hadArrived ? 'dropped' : 'not sent';
-  const single = isBesideArrow ? `another message ${verb}` : verb;
-  const summary = groupDrops.length === 1 ? single : `${groupDrops.length} dropped`;
-  const reasons = new Set(groupDrops.map(({ why }) => REASON_LABELS[why] ?? why));
-  const spots: readonly LabelAnchor[] = [
-    { x: x + TILE_SIZE, y, align: 'left' },
-    { x: x - TILE_SIZE, y, align: 'right' },
-  ];
-  const texts = [`${summary}: ${[...reasons].join(', ')}`, summary];
+  marks: readonly DropMark[],
+  texts: readonly string[],
+): readonly [DropMark, Label] | null {
+  const beside = marks
+    .toReversed()
+    .flatMap((mark) => [
+      { mark, x: mark.x + TILE_SIZE, y: mark.y, align: 'left' } as const,
+      { mark, x: mark.x - TILE_SIZE, y: mark.y, align: 'right' } as const,
+    ]);
+  const beyond = beside.map((spot) => {
+    return { ...spot, y: spot.y + Math.sign(spot.y - spot.mark.edge) * 1.5 * TILE_SIZE };
+  });
+  const spots = marks.length > 1 ? [...beside, ...beyond] : beside;
   const labels = texts.flatMap((text) => spots.map((spot) => ({ ...spot, text })));
   const clear = labels.slice(0, spots.length).filter((one) => !isCrossed(drawing, one, 'words'));
-  return findFirst(mayCross ? [...clear, ...labels] : clear, (one) =>
-    drawing.placer.place(one.text, 'words', one),
-  );
+  return findFirst([...clear, ...labels], ({ mark, ...spot }) => {
+    const label = drawing.placer.place(spot.text, 'words', spot);
+    return label && ([mark, label] as const);
+  });
 }
 
 const REASON_LABELS: Readonly<Record<string, string>> = {

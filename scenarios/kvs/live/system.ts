@@ -152,7 +152,7 @@ export const kvs: LiveSystem = {
   faultModel: FAULT_MODEL,
   seed: 1,
   size: { of: 'brokers', least: 2, usual: 3, most: 7 },
-  folds: { messages: ['fetches'] },
+  folds: { messages: { 'kvs.load': 'fetches' } },
   pace: ms(20),
   featured: [
     { node: 'A', command: 'chain', label: 'chain watches' },

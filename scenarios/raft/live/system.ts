@@ -132,7 +132,7 @@ export const raft: LiveSystem = {
   faultModel: FAULT_MODEL,
   seed: 1,
   size: { of: 'servers', least: 3, usual: 5, most: 7 },
-  folds: { messages: ['heartbeats', 'retries', 'redirects'] },
+  folds: { messages: { AppendEntries: 'heartbeats' } },
   pace: ms(50),
   starts: ms(800),
   settles: ms(1500),

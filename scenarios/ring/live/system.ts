@@ -40,7 +40,7 @@ export const ring: LiveSystem = {
   faultModel: FAULT_MODEL,
   seed: 1,
   size: { of: 'members', least: 2, usual: 3, most: MEMBERS.length - 1 },
-  folds: { messages: ['health checks', 'retries'], nodes: [...CLIENTS, 'Record', DEPUTY] },
+  folds: { messages: { ALIVE: 'health checks' }, nodes: [...CLIENTS, 'Record', DEPUTY] },
   pace: ms(100),
   featured: [{ node: 'X', command: 'batch' }],
   starts: ms(200),

@@ -134,7 +134,7 @@ export const rpc: LiveSystem = {
   faultModel: FAULT_MODEL,
   seed: 1,
   size: { of: 'clients', least: 2, usual: 3, most: CLIENTS.length },
-  folds: { messages: ['handshakes'] },
+  folds: { messages: { 'zmtp.ready': 'handshakes', 'tcp.fin': 'handshakes' } },
   pace: ms(600),
   featured: [
     { node: 'B', command: 'audit' },

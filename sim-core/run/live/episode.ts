@@ -13,6 +13,8 @@ import type { EventKind } from '../../trace/event.ts';
 import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import { listMachineChanges } from '../../trace/states.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
+import type { Caption } from './captions/caption.ts';
+import { Queues } from './queues.ts';
 import type { LiveEpisode } from './view.ts';
 import { countBefore, type Windows } from './window.ts';
 
@@ -59,6 +61,9 @@ export class Episodes {
   private readonly calls = new Map<number, Micros>();
   /** The term and the named state of each part. */
   private readonly states = new Map<string, Json>();
+  private readonly queues = new Queues();
+  /** Each restart, with the time of the first call after it. */
+  private readonly restarts: { lane: number; at: Micros; calledAt: Micros }[] = [];
   private readonly read = { events: 0, actions: 0 };
   private actedAt = -Infinity;
   private repairedAt = -Infinity;
@@ -74,17 +79,31 @@ export class Episodes {
     this.changes.push({ at: 0, from: 0, until: SECONDS.wait * pace });
   }
 
-  /** @param actions the times of all actions, in order */
-  cut(whole: TraceData, actions: readonly Micros[], at: Micros): LiveEpisode {
+  /**
+   * @param actions the times of all actions, in order
+   * @param caption the window has its events, unless that would make it too large
+   */
+  cut(
+    whole: TraceData,
+    actions: readonly Micros[],
+    at: Micros,
+    caption: Caption | null,
+  ): LiveEpisode {
     const { changes, revisions } = this;
     this.readOn(openTrace(whole), actions);
     const known = bisect(changes.length, (n) => getItem(changes, n).at <= at);
     const { from, until: planned, at: changedAt } = getItem(changes, known - 1);
     const first = countBefore(whole, from);
     const limit = whole.at[first + 2 * MAX_EVENTS] ?? Infinity;
-    const until = Math.min(planned, limit);
+    const named = [caption?.mark?.event ?? [], caption?.events ?? []].flat();
+    const times = named.flatMap((event) => whole.at[event] ?? []);
+    const coast = Math.ceil(SECONDS.coast.least * this.pace);
+    const later = times
+      .filter((time) => planned < time && time < limit)
+      .map((time) => time + coast);
+    const until = Math.min(Math.max(planned, ...later), limit);
     const end = Math.min(at, limit, until + SECONDS.tail * this.pace);
-    const starts = Math.max(from - SECONDS.lead * this.pace, whole.at[first - MAX_EVENTS] ?? 0);
+    const starts = this.findStart(whole, from, times);
     const revised = bisect(revisions.length, (n) => getItem(revisions, n) <= end);
     return {
       ...this.windows.cutExactly(whole, starts, end),
@@ -94,7 +113,18 @@ export class Episodes {
       changedAt,
       revisedAt: getItem(revisions, revised - 1),
       actions: actions.filter((time) => from <= time && time <= at),
+      queues: this.queues.list(starts, end, at),
+      restarts: this.restarts
+        .filter(({ calledAt }) => from <= calledAt && calledAt <= end)
+        .map(({ lane, at: time }) => ({ lane, at: time })),
     };
+  }
+
+  private findStart(whole: TraceData, from: Micros, times: readonly Micros[]): Micros {
+    const lead = SECONDS.lead * this.pace;
+    const earliest = whole.at[countBefore(whole, from) - MAX_EVENTS] ?? 0;
+    const older = times.filter((at) => earliest <= at && at < from - lead / 2);
+    return Math.max(earliest, Math.min(from, ...older) - lead);
   }
 
   private readOn(trace: Trace, actions: readonly Micros[]): void {
@@ -109,6 +139,8 @@ export class Episodes {
       const at = trace.at(event);
       const kind = trace.kind(event);
       readActions(at);
+      this.queues.see(trace, event);
+      this.noteRestart(trace, event);
       if (kind === 'send') this.sentAt = at;
       if (kind === 'begin') this.calls.set(trace.lane(event), at);
       if (kind === 'end' || kind === 'crash') this.calls.delete(trace.lane(event));
@@ -122,6 +154,15 @@ export class Episodes {
       if (mayMatter || steps.has(event) || isChange(trace, event)) this.addChange(trace, at, false);
     }
     readActions(trace.ends);
+  }
+
+  private noteRestart(trace: Trace, event: number): void {
+    const { restarts } = this;
+    const kind = trace.kind(event);
+    const at = trace.at(event);
+    if (kind === 'restart') restarts.push({ lane: trace.lane(event), at, calledAt: Infinity });
+    if (kind !== 'begin' || restarts.at(-1)?.calledAt !== Infinity) return;
+    for (const restart of restarts) restart.calledAt = Math.min(restart.calledAt, at);
   }
 
   private addAction(trace: Trace, at: Micros): void {

@@ -155,7 +155,9 @@ class Session {
       return { ...verdict, at: time, ...(isObserved && { isObservation: true as const }) };
     });
     onTrace?.(whole);
-    const episode = this.episodes.cut(whole, listActionTimes(this.spec), now);
+    const ending = result && now === run.now ? this.tellEnd(result) : null;
+    const { current } = ending ?? run.captions.log.read(now);
+    const episode = this.episodes.cut(whole, listActionTimes(this.spec), now, current);
     return ok({
       ends: run.now,
       added: added.value,
@@ -164,8 +166,7 @@ class Session {
       ...window,
       episode,
       status,
-      narration:
-        result && now === run.now ? this.tellEnd(result) : run.captions.log.read(now, episode.from),
+      narration: ending ?? run.captions.log.read(now, episode.from),
       verdicts,
       fingerprint: result?.fingerprint ?? run.getFingerprint(),
       events: result?.events ?? whole.length,

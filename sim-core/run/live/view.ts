@@ -68,6 +68,20 @@ export interface LiveEpisode extends Pick<LiveView, 'trace' | 'indexes'> {
   readonly revisedAt: Micros;
   /** The times of the episode's actions. */
   readonly actions: readonly Micros[];
+  /** The queues that end in the window, and those that stand at the view's time. */
+  readonly queues: readonly LiveQueue[];
+  /** The restarts after which the episode has the first call. */
+  readonly restarts: readonly { readonly lane: number; readonly at: Micros }[];
+}
+
+/** The messages that wait at one node, from the first one until none is left. */
+export interface LiveQueue {
+  readonly lane: number;
+  /** Null if the queue stands. */
+  readonly until: Micros | null;
+  /** Its latest length, and its greatest. */
+  readonly length: number;
+  readonly most: number;
 }
 
 interface LiveVerdict extends Verdict {

@@ -11,6 +11,8 @@ import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 
 /** The number of messages whose latency sets the scale. Later messages must not change it. */
 const SAMPLE = 9;
+/** A wait grows by this many round trips each time that it is e times as long. */
+const SLOPE = 0.5;
 
 /** Returns the time of a round trip, or 0 if no message takes any time. */
 export function measureRoundTrip({ trace, spans }: TraceIndex): number {
@@ -29,8 +31,10 @@ export function createElasticScale(
   times: readonly number[],
   unit: number,
 ): TimeScale {
-  const shrink = (wait: number) => (wait > unit ? unit * (1 + Math.log(wait / unit)) : wait);
-  const grow = (length: number) => (length > unit ? unit * Math.exp(length / unit - 1) : length);
+  const shrink = (wait: number) =>
+    wait > unit ? unit * (1 + SLOPE * Math.log(wait / unit)) : wait;
+  const grow = (length: number) =>
+    length > unit ? unit * Math.exp((length / unit - 1) / SLOPE) : length;
   const knots = [...new Set([0, ...times])].sort((a, b) => a - b);
   const places = cumsum(knots, (at, index) => shrink(at - (knots[index - 1] ?? 0)));
   const toAxis = (at: number): number => {

@@ -109,7 +109,7 @@ function findGoal(figure: LiveFigure, at: number | null, size: Size): Pose {
   const { pace, sides, isRolling } = figure;
   const until = at ?? figure.until;
   const from = isRolling ? until - ROLLING_SECONDS * pace : figure.from;
-  const range = fitRange({ from, until }, figure.axisPace, figure.timeScale);
+  const range = fitRange({ from, until }, figure);
   const { rows } = placeRows(sides, size.height);
   return { ...range, cut: at === null ? CUT_WIDTH : 0, rows };
 }

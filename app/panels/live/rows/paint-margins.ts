@@ -9,14 +9,16 @@ import { MARKS } from '../../../timeline/scene.ts';
 import { FONT, NAME_LEFT } from './plot.ts';
 import type { LiveScene } from './scene.ts';
 
-const CUT = 'quiet time cut';
 const NOW_WIDTH = 44;
 
-export function paintMargins(
-  brush: Brush,
-  { plot, figure, times, breaks, partitions, crosses }: LiveScene,
-  palette: Palette,
-): void {
+/** Returns the longest form of the line above the lanes that fits. */
+export function chooseNote({ plot, figure }: LiveScene): string | undefined {
+  const room = plot.area.right - NAME_LEFT;
+  return figure.notes.find((text) => textWidth(text, 'words', FONT.text) < room);
+}
+
+export function paintMargins(brush: Brush, scene: LiveScene, palette: Palette): void {
+  const { plot, figure, times, breaks, partitions, crosses } = scene;
   const { left, right, bottom } = plot.area;
   const soft = { face: 'words', color: palette.soft } as const;
   const strong = { face: 'value', color: palette.ink } as const;
@@ -32,13 +34,14 @@ export function paintMargins(
     const text = shorten(name, countFitting(name, 'value', room));
     drawLabel(brush, { text, x: NAME_LEFT, y, align: 'left', size: FONT.name }, strong);
   }
-  const note = figure.notes.find((text) => textWidth(text, 'words', size) < right - NAME_LEFT);
+  const note = chooseNote(scene);
   if (note) drawLabel(brush, { text: note, x: NAME_LEFT, y: 17, align: 'left', size }, soft);
   strokePath(brush, line(right, 10, right, bottom + 4), { color: palette.soft, width: 1.5 });
   const foot = { y: bottom + 15, align: 'right', size } as const;
   drawLabel(brush, { ...foot, text: 'now', x: right - 1 }, strong);
-  if (breaks.length > 0) drawLabel(brush, { ...foot, text: CUT, x: right - NOW_WIDTH }, soft);
-  const end = right - NOW_WIDTH - (breaks.length > 0 ? textWidth(CUT, 'words', size) + 12 : 0);
+  const cut = figure.isStopped ? 'later events cut' : 'quiet time cut';
+  if (breaks.length > 0) drawLabel(brush, { ...foot, text: cut, x: right - NOW_WIDTH }, soft);
+  const end = right - NOW_WIDTH - (breaks.length > 0 ? textWidth(cut, 'words', size) + 12 : 0);
   for (const { x, text } of times) {
     if (x + textWidth(text, 'words', size) / 2 < end)
       drawLabel(brush, { ...foot, text, x, align: 'center' }, soft);

@@ -1,4 +1,5 @@
 /** The discs of the live timeline. A disc keeps its place beside its event while that is free. */
+import { getWindow } from '../../../model/axis/window.ts';
 import { boxAround, type Point } from '../../../model/canvas/geometry.ts';
 import { findCovered, measureLane } from '../../../timeline/marks/placement/lane-boxes.ts';
 import {
@@ -17,8 +18,8 @@ import {
 import type { Drawing } from '../../../timeline/plot/drawing.ts';
 import type { LiveStep } from './steps.ts';
 
-/** Only the latest steps have a label. */
-const MAX_LABELS = 6;
+/** Only the latest steps have a label. Those of a lesson are longer. */
+const MAX_LABELS = { system: 6, lesson: 3 } as const;
 
 /**
  * @param before the discs of the previous frame
@@ -88,13 +89,14 @@ function chooseLabel(
   { number, event, label }: LiveStep,
   hasRow: boolean,
 ): string {
-  if (number <= steps.length - MAX_LABELS) return '';
+  const most = MAX_LABELS[getWindow(trace)?.isLesson ? 'lesson' : 'system'];
+  if (number <= steps.length - most) return '';
   const lane = trace.lane(event);
   if (!hasRow) return [trace.nodes[lane]?.name, label].filter(Boolean).join(': ');
   // The arrow's tag already says that the user has dropped or held it.
   if (['lose', 'delay'].includes(trace.kind(event)) && trace.why(event) === 'you') return '';
   const last = steps
-    .slice(-MAX_LABELS)
+    .slice(-most)
     .findLast((one) => one.number < number && trace.lane(one.event) === lane);
   return last?.label === label ? '' : label;
 }

@@ -16,6 +16,7 @@ import type { LiveFigure } from './figure.ts';
 import { addReasons, layOutCrosses } from './losses.ts';
 import { labelLiveArrows } from './pinned-labels.ts';
 import { layOutSteps, listCaptions } from './pinned-steps.ts';
+import { labelQueues } from './queues.ts';
 import { layOutBracket } from './race.ts';
 import { createLivePlot, FONT, type Pose } from './plot.ts';
 
@@ -57,10 +58,16 @@ export function layOutLiveScene(
   return { ...marks, plot, figure, times, ends: pose.until, isImported: false, leftOut: '' };
 }
 
+function layOutInbox(drawing: Drawing, { episode }: LiveFigure): MarkLayouts['inbox'] {
+  const { tiles } = MARKS.inbox.layOut(drawing);
+  return { tiles, surplus: labelQueues(drawing, episode.queues) };
+}
+
 /** The marks that cannot move take their room first. */
 function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene | undefined) {
   const { stop, area } = drawing.plot;
   const isSystem = getWindow(drawing.traceIndex.trace)?.folds !== undefined;
+  const isRing = findStoredData(drawing.traceIndex.trace)?.shape === 'ring';
   const bars = layOutCalls(drawing, figure);
   const fixed = {
     breaks:
@@ -69,10 +76,8 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     ticks: [],
     timeouts: [],
     // A job's box already says that its thread is busy.
-    ...(findStoredData(drawing.traceIndex.trace)?.shape === 'ring' && {
-      works: [],
-      inbox: { tiles: [], surplus: [] },
-    }),
+    ...(isRing && { works: [] }),
+    inbox: isRing ? { tiles: [], surplus: [] } : layOutInbox(drawing, figure),
     bars,
     outages: layOutOutages(drawing),
     held: MARKS.held.layOut(drawing),

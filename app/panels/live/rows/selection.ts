@@ -8,41 +8,59 @@ import { readFact } from '../../../../sim-core/checkers/claims/stated.ts';
 import { asPartition, separates } from '../../../../sim-core/spec/spec.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
-import {
-  addRequests,
-  isBroadcast,
-  isRelay,
-  type Message,
-} from '../../../model/figure/fold/exchanges.ts';
+import { isBroadcast, isRelay, type Message } from '../../../model/figure/fold/exchanges.ts';
 import { NEWS } from '../../../model/figure/fold/news.ts';
 import { isEditedByUser, type Folding } from '../../../model/figure/fold/rule.ts';
 
 /** Of the tries that change something on one receiver, this many are drawn. */
 const MAX_TRIES = 2;
+/** A step's message brings the others of its kind, if there are at most this many. */
+const MAX_PEERS = 4;
 
-/**
- * Returns the drawn messages in the order of their sending, and the rarer kinds that it folds.
- * @param told the events of a story, whose messages are always drawn
- */
-export function selectLiveMessages(
-  traceIndex: TraceIndex,
-  folding: Folding,
-  told: readonly number[],
-) {
-  const selection = new LiveSelection(traceIndex, folding);
+interface Demands {
+  /** The messages behind the steps and the caption. They are always drawn. */
+  readonly told: readonly Message[];
+  /** The messages behind the changes on the lanes. */
+  readonly causes: ReadonlySet<Message>;
+  /** True to draw how a new leader's empty entry spreads. */
+  readonly showsNoOp: boolean;
+  /** True to draw the messages that led to a drawn one. */
+  readonly followsCauses: boolean;
+}
+
+/** Returns the drawn messages in the order of their sending, and names for some of the others. */
+export function selectLiveMessages(traceIndex: TraceIndex, folding: Folding, demands: Demands) {
+  const selection = new LiveSelection(traceIndex, folding, demands);
   for (const message of folding.messages) selection.decide(message);
-  const key = folding.messages.filter(
-    ({ span }) => told.includes(span.sent) || told.includes(span.until),
-  );
-  const messages = addRequests(new Set([...selection.drawn, ...key])).sort(
-    (a, b) => a.span.from - b.span.from,
-  );
-  return { messages, omitted: selection.omitted };
+  const { told, followsCauses } = demands;
+  // One node's subscription says little without those of the others.
+  const rare = told.filter((one) => !folding.isListed(one)).map(({ kind }) => kind);
+  const peers = folding.messages.filter((one) => rare.includes(one.kind) && isFirst(one));
+  const drawn = new Set([...selection.drawn, ...told, ...(peers.length > MAX_PEERS ? [] : peers)]);
+  for (const message of drawn) {
+    const { cause } = message;
+    const request = findRequest(folding, message);
+    if (request) drawn.add(request);
+    if (followsCauses && cause && folding.isListed(cause) && isFirst(cause)) drawn.add(cause);
+  }
+  const messages = [...drawn].sort((a, b) => a.span.from - b.span.from);
+  return { messages, reasons: selection.reasons };
+}
+
+/** A message that leaves when its connection opens or has room again is no reply. */
+function findRequest(folding: Folding, message: Message): Message | undefined {
+  const { request } = message;
+  return request && folding.isListed(message) && !folding.isListed(request) ? undefined : request;
+}
+
+function isFirst(message: Message): boolean {
+  return message.series[0] === message;
 }
 
 class LiveSelection {
   readonly drawn = new Set<Message>();
-  readonly omitted = new Set<'repeated losses' | 'denied votes'>();
+  /** The name under which a rule folds a message. */
+  readonly reasons = new Map<Message, string>();
   /** The later tries, and the messages that pass them on. */
   private readonly repeats = new Set<Message | undefined>();
   /** For each partition or crash, the first message of a broadcast with news that runs into it. */
@@ -51,6 +69,7 @@ class LiveSelection {
   constructor(
     private readonly traceIndex: TraceIndex,
     private readonly folding: Folding,
+    private readonly demands: Demands,
   ) {}
 
   decide(message: Message): void {
@@ -61,39 +80,53 @@ class LiveSelection {
   private isDrawn(message: Message): boolean {
     const { traceIndex, folding, drawn } = this;
     const { trace } = traceIndex;
-    const { span, request, cause } = message;
+    const { span, cause } = message;
+    const request = findRequest(folding, message);
     if (isEditedByUser(trace, span)) return true;
-    if (!folding.isListed(message) || isHealthCheck(traceIndex, message)) return false;
+    if (isHealthCheck(traceIndex, message)) return this.drawIf(false, message, 'health checks');
+    if (!folding.isListed(message)) return false;
     if (this.brings(message, NEWS.result)) return true;
-    if (isDenial(traceIndex, message) && !this.brings(message, NEWS.any)) {
-      this.omitted.add('denied votes');
-      return false;
+    if (this.announcesLeader(request ?? message)) {
+      const deposes = !request && this.brings(message, NEWS.state);
+      return this.drawIf(this.demands.showsNoOp || deposes, message, 'no-op appends');
     }
-    if (this.isOfRival(message)) return message.sequels.some((one) => !isDenial(traceIndex, one));
+    if (this.demands.causes.has(message)) return true;
+    if (isDenial(traceIndex, message) && !this.brings(message, NEWS.any))
+      return this.drawIf(false, message, 'denied votes');
+    if (this.isOfRival(message)) {
+      const isGranted = message.sequels.some((one) => !isDenial(traceIndex, one));
+      return this.drawIf(isGranted, message, 'denied votes');
+    }
     if (request)
       return (
         drawn.has(request) ||
         (this.brings(message, NEWS.role | NEWS.state) && folding.matters(message))
       );
-    if (this.repeats.has(message)) return false;
-    if (this.announcesLeader(message)) return this.brings(message, NEWS.state);
+    if (this.repeats.has(message)) return this.drawIf(false, message, 'retries');
     const obstacle = findObstacle(traceIndex, message);
     const role = findServerRole(traceIndex, message);
-    if (role)
-      return (
-        this.brings(message, NEWS.any) || (role === 'leader' && this.isFirstTry(message, obstacle))
-      );
+    if (role) {
+      const isFirstTry = role === 'leader' && this.isFirstTry(message, obstacle);
+      const reason = role === 'leader' || obstacle ? 'retries' : 'redirects';
+      return this.drawIf(isFirstTry || this.brings(message, NEWS.any), message, reason);
+    }
     const isPassedOn = cause !== undefined && drawn.has(cause) && isRelay(trace, message);
     const hasNews = folding.hasNews(span.sent, NEWS.any);
     if (obstacle && isBroadcast(message) && (hasNews || isPassedOn)) {
-      const isFirst = hasNews && memoize(this.firstLosses, obstacle, () => message) === message;
-      if (!isFirst) this.omitted.add('repeated losses');
-      return isFirst || span.fate === 'delivered';
+      const isNew = hasNews && memoize(this.firstLosses, obstacle, () => message) === message;
+      return this.drawIf(isNew || span.fate === 'delivered', message, 'repeated losses');
     }
     const { guide } = trace.data;
+    // A call may go on after a timer, and a step that fails changes nothing.
+    if (trace.requestNumber(span.sent) > 0 && isFirst(message)) return true;
     const isPeriodic = !hasNews && trace.kind(folding.handlings[span.sent]!) === 'timerFired';
     if (isPeriodic && guide && !guide.words?.isLiteral) return this.brings(message, NEWS.any);
-    return isPassedOn || folding.matters(message);
+    return isPassedOn || folding.matters(message) || (isFirst(message) && !isPeriodic);
+  }
+
+  private drawIf(isDrawn: boolean, message: Message, otherwise: string): boolean {
+    if (!isDrawn) this.reasons.set(message, otherwise);
+    return isDrawn;
   }
 
   /** True if the message has arrived, and its handling has one of these kinds of `NEWS`. */

@@ -3,8 +3,13 @@ import { group } from 'd3-array';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { ENTRY } from '../../../model/shapes/raft.ts';
 import { read } from '../../../model/shapes/shape.ts';
-import { findLogPart, readServer } from '../../../model/trace-index/logs/log-parts.ts';
+import {
+  findLogPart,
+  getFirstIndex,
+  readServer,
+} from '../../../model/trace-index/logs/log-parts.ts';
 import { findJobRing } from '../../topology/scene/dial-plan.ts';
 import { labelEntry } from '../state/logs.ts';
 
@@ -19,7 +24,7 @@ const REPLY = {
 } as const;
 
 /**
- * @param all also the folded messages, because a heartbeat may carry an entry too
+ * @param all also the folded messages
  * @param spread a reply that leaves this long after the first is too far away to share its label
  */
 export function listTallies(
@@ -67,7 +72,7 @@ function isConsent(trace: Trace, message: Message): boolean {
   return type === 'AppendEntriesReply' && readReply(trace, message).success === true;
 }
 
-/** An entry counts once it is stored, and a vote once it has arrived. */
+/** An entry counts once it is in a log, and a vote once it has arrived. */
 function describeRound(trace: Trace, last: Message, all: readonly Message[]): string[] | null {
   const { sent } = last.request!.span;
   const { node, data, type } = trace.event(sent);
@@ -75,30 +80,29 @@ function describeRound(trace: Trace, last: Message, all: readonly Message[]): st
   const { voters, outgoing } = sender.configuration;
   // Joint consensus has two counts, and a learner is in neither.
   if (outgoing.length > 0 || !voters.includes(trace.event(last.span.sent).node)) return null;
-  const consents = listConsents(trace, last, all);
-  const count = (replies: readonly Message[], known: readonly string[] = []): string => {
-    const names = [node, ...known, ...replies.map(({ span }) => trace.event(span.sent).node)];
-    return `${voters.filter((voter) => names.includes(voter)).length} of ${voters.length}`;
-  };
-  if (type === 'RequestVote')
-    return [`${count(consents.filter(({ span }) => span.fate === 'delivered'))} votes`];
+  const count = (names: readonly string[]): string =>
+    `${voters.filter((voter) => names.includes(voter)).length} of ${voters.length}`;
+  if (type === 'RequestVote') return [`${count([node, ...listVoters(trace, last, all)])} votes`];
   const entry = read({ entries: ['json'] }, data).entries.at(-1);
   const { matchIndex } = readReply(trace, last);
-  // A follower that catches up on a committed entry decides nothing.
-  if (entry === undefined || matchIndex <= (sender.commitIndex ?? 0)) return null;
-  const known = voters.filter((voter) => (sender.matchIndex[voter] ?? 0) >= matchIndex);
-  const share = count(consents, known);
+  if (entry === undefined) return null;
+  const holders = trace.nodes.filter((_, lane) => {
+    const server = readServer(findLogPart(trace.stateAt(lane, last.span.sent)));
+    const position = matchIndex - getFirstIndex(server);
+    return position < 0 || read(ENTRY, server.log[position]).term === read(ENTRY, entry).term;
+  });
+  const share = count(holders.map(({ name }) => name));
   return [`${labelEntry(entry).text} is on ${share}`, `on ${share}`];
 }
 
-/** Lists the replies up to this one that agree to at least as much. */
-function listConsents(trace: Trace, last: Message, all: readonly Message[]): Message[] {
-  const { term, matchIndex } = readReply(trace, last);
-  return all.filter((one) => {
-    const { sent } = one.span;
-    if (one.kind !== last.kind || sent > last.span.sent) return false;
+/** Lists the senders of the votes up to this one that have arrived. */
+function listVoters(trace: Trace, last: Message, all: readonly Message[]): string[] {
+  const { term } = readReply(trace, last);
+  const votes = all.filter((one) => {
+    const { sent, fate } = one.span;
+    if (one.kind !== last.kind || sent > last.span.sent || fate !== 'delivered') return false;
     if (trace.peerLane(sent) !== trace.peerLane(last.span.sent)) return false;
-    const reply = readReply(trace, one);
-    return reply.term === term && reply.matchIndex >= matchIndex && isConsent(trace, one);
+    return readReply(trace, one).term === term && isConsent(trace, one);
   });
+  return votes.map(({ span }) => trace.event(span.sent).node);
 }

@@ -81,6 +81,27 @@ it('does not count a call’s different requests as tries', () => {
   expect(texts.join()).not.toMatch(/add 1[^,]*, sent/);
 });
 
+function playScript(id, spec) {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id);
+  const player = startLive(scenario, spec);
+  unwrap(player.advance(player.setup.scriptEnds));
+  return look(player);
+}
+
+it('draws a write that changes nothing, because it is rejected', () => {
+  const { arrows, plot } = playScript('locks/lease', { variant: 'writes-checked' });
+  const errors = arrows.filter(({ isError }) => isError);
+  expect(errors.map(({ sent }) => plot.rowOf(sent).name)).toEqual(['file']);
+});
+
+it('puts Paxos’s proposers on both sides of the acceptors, and no quorum on a lane', () => {
+  const { plot, annotations } = playScript('classics/paxos');
+  expect([plot.rows[0].name, plot.rows.at(-1).name]).toEqual(['P1', 'P2']);
+  const quorums = annotations.filter(({ kind }) => kind === 'quorum');
+  expect(quorums.map(({ label }) => label?.text).join()).toMatch(/quorum: A\d, A\d/);
+  expect(quorums.flatMap(({ boxes }) => boxes)).toEqual([]);
+});
+
 it('draws a lesson that runs live', () => {
   for (const scenario of chooseLessons(SCENARIOS, ({ lesson }) => lesson.id)) {
     const player = startLive(scenario);

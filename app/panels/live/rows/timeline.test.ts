@@ -101,6 +101,20 @@ it('names the nodes of a single cut', () => {
   expect(describeCuts({ partitions, cuts })).toMatch(/^ From \d+ ms on, S1 is cut off from S3\.$/);
 });
 
+it('counts a queue in the whole run, also while the picture rests', () => {
+  const countAfter = (wait) => look(play('raft', ['pause S4', wait])).inbox.surplus[0].text;
+  expect([countAfter(1000), countAfter(3000)]).toEqual(['20 queued', '60 queued']);
+});
+
+it('draws the commit of a broker that must first ask for the version, and says why', () => {
+  const { arrows, figure, plot } = look(
+    play('kvs', ['crash rank1', 200, 'restart rank1', 400, 'A launch', 400]),
+  );
+  const toLeader = arrows.filter(({ sent }) => plot.peerRowOf(sent).name === 'rank0');
+  expect(toLeader).toHaveLength(4);
+  expect(figure.notes[0]).toMatch(/rank1 restarted earlier/);
+});
+
 it('orders a tree from client to client, and puts a single server in the middle', () => {
   const tree = look(play('kvs', [], { parameters: { size: 7 } }));
   expect(listNames(tree)).toBe('B rank6 rank2 rank5 rank0 rank3 rank4 rank1 A');

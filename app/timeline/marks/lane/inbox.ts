@@ -48,10 +48,8 @@ export const inbox = {
       .filter(({ wait }) => wait.slot < slots)
       .map(({ wait, row }) => layOutTile(drawing, wait, row));
     for (const tile of tiles) drawing.placer.block(tile);
-    const surplus = findOverflows(
-      visible.filter(({ wait }) => wait.slot >= slots),
-      slots,
-    );
+    // A live run counts its queues itself, because its window has only a part of them.
+    const surplus = findOverflows(visible.filter(({ wait }) => !plot.isLive && wait.slot >= slots));
     return { tiles, surplus: surplus.flatMap((overflow) => placeOverflowLabel(drawing, overflow)) };
   },
 
@@ -175,13 +173,13 @@ interface Overflow extends VisibleWait {
   readonly until: number;
 }
 
-function findOverflows(visible: readonly VisibleWait[], slots: number): Overflow[] {
+function findOverflows(visible: readonly VisibleWait[]): Overflow[] {
   const overflows: Overflow[] = [];
   const open = new Map<Row, number>();
   for (const { wait, row } of visible) {
     const index = open.get(row) ?? -1;
     const overflow = overflows[index];
-    const excess = wait.slot + 1 - slots;
+    const excess = wait.slot + 1 - MAX_SLOTS;
     if (overflow && wait.from <= overflow.until) {
       const until = Math.max(overflow.until, wait.until);
       overflows[index] = { ...overflow, until, count: Math.max(overflow.count, excess) };
@@ -197,8 +195,7 @@ function findOverflows(visible: readonly VisibleWait[], slots: number): Overflow
  * Places the count where the next tile would be, or else before the tiles. The count stands for
  * undrawn tiles, so it is drawn even if it overlaps other marks.
  */
-function placeOverflowLabel(drawing: Drawing, { wait, row, count, until }: Overflow): Label[] {
-  if (drawing.plot.isLive) return placeLiveCount(drawing, { wait, row, count, until });
+function placeOverflowLabel(drawing: Drawing, { wait, row, count }: Overflow): Label[] {
   const { left, top, bottom } = tileBox(drawing, { ...wait, slot: MAX_SLOTS }, row);
   if (drawing.furniture === 'bare' || left < drawing.plot.area.left) return [];
   const spot = { x: left, y: top < row.y ? top - 5 : bottom + 5, align: 'left' } as const;
@@ -207,17 +204,6 @@ function placeOverflowLabel(drawing: Drawing, { wait, row, count, until }: Overf
   const free = [spot, beside].find((one) => drawing.placer.fits(text, 'words', one)) ?? spot;
   drawing.placer.block(labelBox(text, 'words', free));
   return [{ text, ...free }];
-}
-
-/** The start of a live queue moves out of view, so its count stands at its end. */
-function placeLiveCount(drawing: Drawing, { wait, row, count, until }: Overflow): Label[] {
-  const { right, top } = tileBox(drawing, { ...wait, until, slot: 0 }, row);
-  const text = `${count + 1} queued`;
-  const spot = { x: Math.min(right, drawing.plot.area.right), y: top + 2, align: 'right' } as const;
-  const box = labelBox(text, 'words', spot);
-  if (box.left < drawing.plot.area.left) return [];
-  drawing.placer.block(box);
-  return [{ text, ...spot }];
 }
 
 function inset({ left, right, top, bottom }: TileMark): Box {

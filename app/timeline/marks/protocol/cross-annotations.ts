@@ -4,7 +4,8 @@ import { findFirst } from '../../../model/canvas/label-placer.ts';
 import { findCrossing, getDrawings, type DrawnItem } from '../../../model/trace-index/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { getArrowLayout, type ArrowMark } from '../placement/arrow-layout.ts';
-import { placeNear, type Annotation, type AnnotationKind } from './annotation.ts';
+import { isCrossed } from '../placement/clear-spots.ts';
+import { getStem, placeNear, type Annotation, type AnnotationKind } from './annotation.ts';
 
 const MEMBER_SIZE = 12;
 
@@ -20,7 +21,7 @@ export function layOutCut(drawing: Drawing, item: DrawnItem, name: string): Anno
   return { kind: 'cut', event: item.event, paths: [path], boxes: [], label };
 }
 
-/** A line joins the node to a square on each member's lane. */
+/** A line joins the node to a square on each member's lane. A live run only names the members. */
 export function layOutQuorum(
   drawing: Drawing,
   { event, lane }: DrawnItem,
@@ -28,6 +29,17 @@ export function layOutQuorum(
 ): Annotation {
   const { plot, placer } = drawing;
   const x = plot.xOf(event);
+  const own = plot.rowOf(event);
+  if (plot.isLive && own) {
+    const side = own.row < plot.rows.length / 2 ? -1 : 1;
+    const edge = { x, y: own.y + side * own.half };
+    const text = `quorum: ${nodes.join(', ')}`;
+    const label = findFirst(['center', 'right', 'left'] as const, (align) => {
+      const spot = { text, x, y: edge.y + side * 12, align };
+      return isCrossed(drawing, spot, 'words') ? null : placer.place(text, 'words', spot);
+    });
+    return { kind: 'quorum', event, paths: label ? [getStem(edge, label)] : [], boxes: [], label };
+  }
   const members = plot.rows.filter((row) => row.first && nodes.includes(row.name));
   const boxes = members.map(({ y }) => boxAround({ x, y }, MEMBER_SIZE, MEMBER_SIZE));
   for (const box of boxes) placer.block(box);

@@ -72,7 +72,9 @@ export const notes = {
 function isShown(drawing: Drawing, event: number): boolean {
   const { traceIndex, plot, options, showsAll, selection } = drawing;
   const { trace } = traceIndex;
-  const isFigure = plot.timeScale.axis === 'story' || options?.axis === 'physical';
+  const isFigure = plot.isLive
+    ? getDrawings(trace).isAuthored
+    : plot.timeScale.axis === 'story' || options?.axis === 'physical';
   if (!isFigure || showsAll || event === selection) return true;
   if (trace.kind(event) === 'note') return trace.why(event) === '';
   return trace.type(event) !== 'marked' || !getDrawings(trace).isAuthored;

@@ -38,6 +38,7 @@ import {
 } from '../../../model/trace-index/lane-values.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../../plot/legend-entry.ts';
+import type { Plot } from '../../plot/plot.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { getArrowLayout } from '../placement/arrow-layout.ts';
 import { findFinalColumn } from './final-values.ts';
@@ -64,6 +65,7 @@ export interface StoredValueMark extends Box {
 
 interface StoredValueLayer {
   readonly held: readonly StoredValueMark[];
+  readonly plot: Plot;
 }
 
 export const held = {
@@ -86,14 +88,16 @@ export const held = {
     }
   },
 
-  paintWords(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
+  paintWords(brush: Brush, { held, plot }: StoredValueLayer, palette: Palette): void {
     for (const { label, hasFlag, look, leaderTerm, left, top, bottom } of held) {
       const isOutside = label !== null && (label.y < top || label.y > bottom);
       if (isOutside && hasFlag) {
         const [from, until] = label.y < top ? [top, label.y - 5] : [bottom, label.y + 5];
         strokePath(brush, line(left, from, left, until), { color: palette.ink, width: 1 });
       }
-      const halo = isOutside ? { halo: palette.paper } : {};
+      // A live run's labels do not slide away from the arrows.
+      const ground = plot.isLive && look !== null ? { halo: getColors(look, palette).tint } : {};
+      const halo = isOutside ? { halo: palette.paper } : ground;
       if (label && leaderTerm !== null) paintOnLeader(brush, label, leaderTerm, palette);
       else
         drawLabel(brush, label, { face: 'value', color: getColors(look, palette).edge, ...halo });

@@ -111,6 +111,8 @@ function readEpisode(view: unknown): Live.LiveEpisode {
     changedAt: time,
     revisedAt: time,
     actions: listOf(time),
+    queues: listOf(z.object({ lane: whole, until: z.nullable(time), length: whole, most: whole })),
+    restarts: listOf(z.object({ lane: whole, at: time })),
   });
   const { episode } = parse(z.object({ episode: schema }), view);
   const trace = readTrace(episode.trace);
