@@ -10,8 +10,8 @@ export const LABELS: DiagramLabels = {
   },
   operations: {
     receive: [
-      '{outcome=ok}receives {result}',
-      '{outcome=ok}gets {result}',
+      '{outcome=ok}receive → {result}',
+      '{outcome=ok}→ {result}',
       `${STILL_OPEN}receive has not returned`,
       `${STILL_OPEN}blocked`,
     ],

@@ -35,6 +35,6 @@ export const lesson = defineLesson(declared, {
     read: ['read {key}'],
     write: ['write {key}'],
     value: ['{request.type=write}ok', 'value {value}'],
-    update: ['update {keys.*}', '{keys.*}'],
+    update: ['update {keys.*}'],
   },
 });

@@ -167,6 +167,21 @@ export default protocol<Messages>('Consistency models and CAP', (sim) => {
     node: 'P1',
     label: 'P1’s write returns',
   });
+  sim.step('The leader gives every write its place in one order, and sends it to all replicas.', {
+    send: 'update',
+    node: 'leader',
+    label: 'One order for all replicas',
+  });
+  sim.step('P2 has written y, and now reads x = {value}.', {
+    ok: 'read',
+    node: 'P2',
+    label: 'P2 reads x = {value}',
+  });
+  sim.step('P1 has written x, and now reads y = {value}.', {
+    ok: 'read',
+    node: 'P1',
+    label: 'P1 reads y = {value}',
+  });
   sim.step('P3 checks whether P2 has written z, and reads {value}.', {
     ok: 'read',
     node: 'P3',

@@ -26,6 +26,15 @@ const missed: Beat = {
   label: 'Missed the first messages',
 };
 
+const inTime: Beat = {
+  when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', nth: 2 },
+  unless: first,
+  messages: [{ kind: 'deliver', node: 'P', type: 'zmtp.subscribe' }],
+  text: 'The second subscription, from {peer}, reaches P before P has published anything.',
+  label: 'Both have subscribed',
+  isContext: true,
+};
+
 const tooLate: Beat = {
   when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', after: first },
   text: prose`{peer}’s subscription reaches P only now, and P did not keep its earlier messages for
@@ -109,6 +118,7 @@ export const lesson: Lesson = {
       ends: 'too early',
       expect: { ...allHold, 'first-messages-missed': sometimes(50) },
       story: [
+        inTime,
         {
           when: first,
           text: prose`P wakes up from its sleep and publishes 1.`,
@@ -118,6 +128,7 @@ export const lesson: Lesson = {
         missed,
         {
           when: { kind: 'end', node: 'B', type: 'receive', data: { value: 1 } },
+          messages: [{ kind: 'deliver', node: 'P', peer: 'B', type: 'zmtp.subscribe' }],
           text: 'B’s subscription reached P in time, so B receives the first number.',
           label: 'B receives number 1',
         },
@@ -139,6 +150,7 @@ export const lesson: Lesson = {
             retries after a random delay of 100 to 200 ms.`,
           label: 'Refused: P is not up yet',
         },
+        inTime,
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
           text: prose`The second request shows that A and B have started, so P starts, without

@@ -1,7 +1,7 @@
 /** Story steps shared by the variants of the resize. */
 import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { prose, type Beat } from '../../../shared/vocabulary.ts';
-import { replyArrives } from '../patterns.ts';
+import { replyArrives, RESUMES } from '../patterns.ts';
 
 export const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
@@ -22,6 +22,15 @@ export const resumes: Beat = {
   text: 'Phase 3: all members resume, and D gets some of A’s jobs.',
   label: 'D joins; all resume',
   looksBeyond: true,
+};
+
+/** Ends the story of a run that could have lost a message. */
+export const nothingIsLost: Beat = {
+  when: { ...RESUMES, node: 'A' },
+  unless: { kind: 'lose', node: 'A', type: 'SYNC' },
+  text: 'A has received all three messages, and resumes with the new list.',
+  label: 'Nothing lost: A resumes',
+  isContext: true,
 };
 
 function loss(phase: number): Pattern {

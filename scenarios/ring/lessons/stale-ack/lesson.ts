@@ -12,7 +12,7 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../../shared
 import { masterServer } from '../../../shared/ring-document.ts';
 import { LIST } from '../diagram.ts';
 import { CUT_LABELS } from '../labels.ts';
-import { RESIZE_STARTS, syncsTo } from '../patterns.ts';
+import { RESIZE_STARTS, RESUMES, syncsTo } from '../patterns.ts';
 
 const allHold = {
   'stopped-before-phase-2': holds,
@@ -221,6 +221,12 @@ export const lesson: Lesson = {
       },
       story: [
         {
+          when: RESIZE_STARTS,
+          text: 'The Master tells the members to stop, and will go on after any four replies.',
+          label: 'Master waits for 4 replies',
+          isContext: true,
+        },
+        {
           when: { kind: 'duplicate', node: 'Master', type: 'SYNC' },
           text: 'A reply from A is duplicated.',
           label: 'A’s reply is duplicated',
@@ -238,6 +244,12 @@ export const lesson: Lesson = {
             members to resume before all have caught up.`,
           label: '“Resume” is sent too early',
           looksBeyond: true,
+        },
+        {
+          when: { ...RESUMES, node: 'D' },
+          text: 'The newcomer D has been told to resume, and starts work.',
+          label: 'D starts work',
+          isContext: true,
         },
       ],
       otherwise: 'No duplicated reply did any harm in this run.',
@@ -263,6 +275,13 @@ export const lesson: Lesson = {
             assigns it to D.`,
           label: 'A and D ran the same job',
           looksBeyond: true,
+        },
+        {
+          when: { ...RESUMES, node: 'A' },
+          unless: { kind: 'lose', node: 'A', type: 'SYNC' },
+          text: 'No SYNC for A has been lost, and A resumes.',
+          label: 'Nothing lost: A resumes',
+          isContext: true,
         },
       ],
       otherwise: 'A got the new list in time.',
