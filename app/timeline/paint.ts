@@ -34,6 +34,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.annotations.paint,
   MARKS.steps.paintStems,
   MARKS.requestPath.paint,
+  MARKS.arrivals.paint,
   MARKS.arrows.paint,
   MARKS.causes.paint,
   MARKS.inbox.paint,

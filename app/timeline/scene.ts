@@ -5,6 +5,7 @@
  */
 import { annotations } from './marks/protocol/annotations.ts';
 import { arrows, lossRoom } from './marks/arrows.ts';
+import { arrivals } from './marks/folded-arrivals.ts';
 import { attempts } from './marks/attempts.ts';
 import { bands } from './marks/lane/bands.ts';
 import { bars } from './marks/bars.ts';
@@ -94,6 +95,7 @@ export const MARKS = {
   logNotes,
   arrows,
   waits,
+  arrivals,
   overview,
   notes,
   works,

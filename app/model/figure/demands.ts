@@ -17,6 +17,9 @@ const ARROW = { base: 30, perLane: 7, max: 58 } as const;
 const STEP_WIDTH = 26;
 /** In a run of steps: the columns' share of their room, and the most that one column needs. */
 const COLUMNS = { share: 0.94, max: 130 } as const;
+/** The captions' share of the width, and the most that one caption needs. */
+const CAPTIONS = { share: 0.5, max: 70 } as const;
+const MAX_LEAN_TEXTS = 24;
 /** A frame leaves the rest of its width to labels and margins. */
 const FRAME_ROOM = 628;
 /** A wait that takes more than this fraction of the story gets room to show its length. */
@@ -101,6 +104,23 @@ export function demandForLaneText(
   return [...bars, ...values]
     .filter(({ from }) => from < story.until)
     .map((demand) => ({ ...demand, until: Math.min(demand.until, story.until) }));
+}
+
+/** Returns room for a caption between successive steps. */
+export function demandForCaptions(
+  stepTimes: readonly number[],
+  room: number,
+  rank: Demand['rank'],
+): Demand[] {
+  const width = Math.min(CAPTIONS.max, (CAPTIONS.share * room) / stepTimes.length);
+  return stepTimes.slice(1).map((until, i) => ({ from: stepTimes[i]!, until, width, rank }));
+}
+
+/** Of many texts on the lanes, a lean figure makes room only for those that stand at a step. */
+export function selectLeanTexts(texts: readonly Demand[], stepTimes: readonly number[]): Demand[] {
+  return texts.filter(({ from, until }) => {
+    return texts.length <= MAX_LEAN_TEXTS || stepTimes.some((at) => from <= at && at <= until);
+  });
 }
 
 /** Keeps the values and flags of each lane apart, and makes each span as wide as its name. */

@@ -24,6 +24,8 @@ export interface FigureSource {
   readonly verdicts: readonly DisplayVerdict[];
   readonly isLive?: boolean;
   readonly hiddenEvents?: readonly number[];
+  /** True if the lesson's race did not occur, so that the story may end before the outcome. */
+  readonly lacksRace?: boolean;
 }
 
 const figures = new WeakMap<Trace, () => Figure | null>();
@@ -35,14 +37,14 @@ export function getFigure(trace: Trace): Figure | null {
 
 /** Gives a run its figure and its Elastic axis. */
 export function attachFigure(run: FigureSource, options: DiagramOptions | null): void {
-  const { trace, spans } = run;
+  const { trace, spans, lacksRace } = run;
   setFigure(trace, () => {
     const steps = listSteps(run);
     const events = [...listEvidence(run), ...(run.hiddenEvents ?? [])];
     const reading = findReading(trace, run.verdicts);
     const race = findRaceMargin(run);
     const traceIndex = getTraceIndex(trace, spans);
-    const figure = planFigure(traceIndex, { steps, events, reading, race, options });
+    const figure = planFigure(traceIndex, { steps, events, reading, race, options, lacksRace });
     if (!figure) return null;
     const { window, near, faint } = figure;
     const drawn = [...steps.map(({ event }) => event), ...events, ...near, ...faint];

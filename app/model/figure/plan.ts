@@ -14,10 +14,10 @@ import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { listArrowSpans, spreadInstants, timeArrows } from './arrows.ts';
 import type { TimedArrow } from './arrows.ts';
 import { demandForArrows, demandForLaneText, demandForSteps } from './demands.ts';
-import { demandForDrawings, MAX_DRAWINGS } from './demands.ts';
+import { demandForDrawings, demandForCaptions, MAX_DRAWINGS, selectLeanTexts } from './demands.ts';
 import { demandForFinalValues, findFinalEvent } from './final-values.ts';
 import { findImpliedMessages, findKeyMessages, findOwnMessages } from './key-messages.ts';
-import { findFirstAttempts, findLastChanges } from './related.ts';
+import { findFirstAttempts, findLastChanges, findLaterResults } from './related.ts';
 import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
 import { demandForSelection, listSpans } from './selection-demands.ts';
@@ -62,6 +62,7 @@ export interface FigureSubject {
   /** The event that completed the state which that verdict read. */
   readonly reading?: number | undefined;
   readonly race?: RaceMargin | undefined;
+  readonly lacksRace?: boolean | undefined;
   readonly options: DiagramOptions | null;
 }
 
@@ -78,6 +79,10 @@ const MAX_WITH_CONTEXT = 16;
 const MARGIN_WIDTH = { before: 30, after: 50 } as const;
 /** A run with nothing to point at is its own figure if it has at most this many messages. */
 const MAX_PLAIN_MESSAGES = 40;
+/** A figure is lean if it would have more faint arrows, or be crowded with more arrows or steps. */
+const BUSY = { faint: 12, arrows: 20, steps: 4 } as const;
+/** A story of so few steps, and without a witness, may not reach the result that it is about. */
+const SHORT_STORY = 2;
 const MAX_WHOLE_STEPS = 32;
 
 /** Returns null for a run that takes no time, and for a long run without steps or a witness. */
@@ -95,47 +100,76 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const { isStepwise } = trace.data;
   const keepApart = (events: readonly number[]): Demand[] =>
     demandForSteps(traceIndex, events.map(getTime), story, width - (column[0]?.width ?? 0));
-  const own = [
-    ...demandForLaneText(traceIndex, options, story),
-    ...demandForDrawings(trace, story),
-    ...demandForRace(race, getTime),
-    ...column,
-  ];
-  const all = [...keepApart(told), ...own, ...demandForArrows(trace, arrows, key, story)];
-  const countCalls = ({ from, until }: TimeView): number =>
-    traceIndex.operations.count(from, until);
-  const range = addContext(story, arrows, (window) => {
-    if (arrows.filter((arrow) => isWithin(arrow, window)).length > MAX_WITH_CONTEXT) return false;
-    if (countCalls(window) > countCalls(story) + MAX_CONTEXT_CALLS) return false;
-    return computeEase({ demands: all, window, width }) >= CONTEXT_EASE;
-  });
+  const texts = demandForLaneText(traceIndex, options, story);
+  const own = [...demandForDrawings(trace, story), ...demandForRace(race, getTime), ...column];
+  const all = [...keepApart(told), ...texts, ...own, ...demandForArrows(trace, arrows, key, story)];
+  const range = extendStory(traceIndex, outline, all, width);
   const padded = addMargin(range, arrows, trace.ends);
   // A run of steps ends with the column of its final values.
   const until = Math.max(isStepwise ? 0 : padded.until, column[0]?.until ?? 0);
   const window = { ...padded, until };
   if (window.until <= window.from) return null;
   const spare = countSpareArrows(traceIndex, options, window, told.length);
-  const selection = selectOverview(traceIndex, options, { window, key, spare });
-  const front = listSpans(traceIndex, selection.near);
   const outside = arrows.filter((arrow) => !isWithin(arrow, window));
-  // A folded step gets a column only if a drawn message starts or ends there.
-  const ends = listEnds([...front, ...listSpans(traceIndex, selection.faint)]);
-  const times = new Set([...told, ...ends].map((event) => trace.at(event)));
-  const drawn = steps.map(({ event }) => event).filter((event) => times.has(trace.at(event)));
-  const demands: Demand[] = [
-    ...keepApart(drawn),
-    ...own,
-    ...demandForSelection(traceIndex, selection, story, getTime),
-    ...demandForArrows(trace, outside, key, { from: 0, until: 0 }),
-    { from: window.from, until: range.from, width: MARGIN_WIDTH.before, rank: 'text' },
-    { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
-  ];
-  const isTight = !isStepwise && computeEase({ demands, window: story, width }) < CROWDED_EASE;
-  const load = measureLoad(traceIndex, selection, spare);
-  const isCrowded = isTight || isOverloaded(traceIndex, selection, load);
-  const pairs = timeArrows(traceIndex, front, getTime).map(({ tracks }) => tracks);
-  const links = [...new Map(pairs.map((tracks) => [tracks.join(), tracks])).values()];
-  return { ...selection, steps, load, isCrowded, links, demands, width, spreadTimes, final, race };
+  const stepTimes = told.map(getTime);
+  const plan = (isLean: boolean): Figure => {
+    const selection = selectOverview(traceIndex, options, { window, key, spare, isLean });
+    const front = listSpans(traceIndex, selection.near);
+    // A folded step gets a column only if a drawn message starts or ends there.
+    const ends = listEnds([...front, ...listSpans(traceIndex, selection.faint)]);
+    const times = new Set([...told, ...ends].map((event) => trace.at(event)));
+    const drawn = steps.map(({ event }) => event).filter((event) => times.has(trace.at(event)));
+    const rank = isLean ? 'margin' : 'text';
+    const demands: Demand[] = [
+      ...keepApart(drawn),
+      ...(isLean ? selectLeanTexts(texts, stepTimes) : texts),
+      ...(isStepwise ? [] : demandForCaptions(stepTimes, width, rank)),
+      ...own,
+      ...demandForSelection(traceIndex, selection, story, getTime),
+      ...demandForArrows(trace, outside, key, { from: 0, until: 0 }),
+      { from: window.from, until: range.from, width: MARGIN_WIDTH.before, rank: 'text' },
+      { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank },
+    ];
+    const isTight = !isStepwise && computeEase({ demands, window: story, width }) < CROWDED_EASE;
+    const load = measureLoad(traceIndex, selection, spare);
+    const isCrowded = isTight || isOverloaded(traceIndex, selection, load);
+    const pairs = timeArrows(traceIndex, front, getTime).map(({ tracks }) => tracks);
+    const links = [...new Map(pairs.map((tracks) => [tracks.join(), tracks])).values()];
+    return {
+      ...selection,
+      steps,
+      load,
+      isCrowded,
+      links,
+      demands,
+      width,
+      spreadTimes,
+      final,
+      race,
+    };
+  };
+  const full = plan(false);
+  return !isStepwise && isBusy(full) ? plan(true) : full;
+}
+
+/** Returns the story's time range with as much context as leaves room for these demands. */
+function extendStory(
+  { operations }: TraceIndex,
+  { story, arrows }: StoryOutline,
+  demands: readonly Demand[],
+  width: number,
+): TimeView {
+  const countCalls = ({ from, until }: TimeView): number => operations.count(from, until);
+  return addContext(story, arrows, (window) => {
+    if (arrows.filter((arrow) => isWithin(arrow, window)).length > MAX_WITH_CONTEXT) return false;
+    if (countCalls(window) > countCalls(story) + MAX_CONTEXT_CALLS) return false;
+    return computeEase({ demands, window, width }) >= CONTEXT_EASE;
+  });
+}
+
+function isBusy({ near, faint, steps, isCrowded }: Figure): boolean {
+  const hasMany = near.size + faint.size > BUSY.arrows || steps.length > BUSY.steps;
+  return steps.length > 0 && (faint.size > BUSY.faint || (isCrowded && hasMany));
 }
 
 /** Returns the messages that a step names, and those on which its event depends. */
@@ -166,7 +200,7 @@ interface StoryOutline {
 
 function outlineStory(
   traceIndex: TraceIndex,
-  { steps, events, options }: FigureSubject,
+  { steps, events, options, lacksRace }: FigureSubject,
 ): StoryOutline | null {
   const { trace } = traceIndex;
   const told = listToldSteps(steps);
@@ -197,6 +231,10 @@ function outlineStory(
     anchors.push(0, trace.length - 1);
   }
   anchors.push(...listDrawnAnchors(traceIndex), ...findRecovery(traceIndex, steps.at(-1)));
+  const isShort = events.length === 0 && steps.length === SHORT_STORY && !trace.data.isStepwise;
+  if (lacksRace || isShort) {
+    anchors.push(...findLaterResults(traceIndex, options, Math.max(...anchors), lacksRace));
+  }
   if (events.length === 0) {
     anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
   }

@@ -1,9 +1,10 @@
 /**
  * What a figure shows besides its steps, so that it does not mislead: the first attempt of a
- * repeated message, and the values in which the run ends.
+ * repeated message, and the values and results in which the run ends.
  */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import { isLeftOpen } from '../../../sim-core/trace/event.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { getFolding } from './fold/rule.ts';
@@ -49,4 +50,32 @@ export function findLastChanges(
   const isSoon =
     getFolding(traceIndex, options).intervals.count(trace.at(last), until) <= MAX_ADDED;
   return isSoon ? later.map(({ step }) => step) : [];
+}
+
+/** A figure goes on for at most this many calls, and messages that matter. */
+const MAX_LATER = { calls: 6, messages: 24 } as const;
+
+/**
+ * Returns the first result of each node that has had none by `last`, if those come soon.
+ * @param wantsAll true to return every later result, if the run has few
+ */
+export function findLaterResults(
+  traceIndex: TraceIndex,
+  options: DiagramOptions | null,
+  last: number,
+  wantsAll = false,
+): number[] {
+  const { trace, spans } = traceIndex;
+  const calls = spans.operations
+    .filter(({ ended }) => ended >= 0 && !isLeftOpen(trace.event(ended)))
+    .sort((a, b) => a.ended - b.ended);
+  const later = calls.filter(({ ended }) => ended > last);
+  const { intervals } = getFolding(traceIndex, options);
+  const soon = later.slice(0, MAX_LATER.calls).filter(({ ended }) => {
+    return intervals.count(trace.at(last), trace.at(ended)) <= MAX_LATER.messages;
+  });
+  const areFew = wantsAll && soon.length === later.length && calls.length <= 2 * MAX_LATER.calls;
+  return soon
+    .filter((one) => areFew || calls.find(({ lane }) => lane === one.lane) === one)
+    .map(({ ended }) => ended);
 }

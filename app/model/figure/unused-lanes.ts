@@ -1,6 +1,6 @@
 /**
  * Unused lanes: the nodes on which a figure draws nothing. A silent server still counts towards a
- * quorum, so only a client is unused while another node with its role is in use.
+ * quorum, so only one of many clients is unused while another node with its role is in use.
  */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -17,6 +17,9 @@ interface Content {
   readonly events: readonly number[];
   readonly options: DiagramOptions | null;
 }
+
+/** With so few lanes there is room for an idle client, which a step may name. */
+const MAX_ROOMY = 5;
 
 export function listUnusedLanes(traceIndex: TraceIndex, content: Content): readonly number[] {
   const { trace, spans, outages } = traceIndex;
@@ -43,7 +46,8 @@ export function listUnusedLanes(traceIndex: TraceIndex, content: Content): reado
   const active = new Set(roles.filter((_, lane) => used.has(lane)));
   if (active.size === 0) return [];
   return nodes.flatMap(({ group }, lane) => {
-    return used.has(lane) || (group !== 'clients' && active.has(roles[lane]!)) ? [] : lane;
+    const isOneOfMany = group === 'clients' && nodes.length > MAX_ROOMY;
+    return used.has(lane) || (!isOneOfMany && active.has(roles[lane]!)) ? [] : lane;
   });
 }
 

@@ -23,6 +23,7 @@ import { findSteps } from '../../../sim-core/spec/steps.ts';
 import { openMoments, type MomentAt } from '../../../sim-core/trace/moment.ts';
 import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
+import { explainNoRace } from './race.ts';
 import { attachFigure } from '../figure/figure.ts';
 import { annotateVerdicts, type DisplayVerdict } from '../text/tone.ts';
 
@@ -108,7 +109,9 @@ export function openRun(payload: ShownPayload): OpenRun {
   const conflict = classifyConflict(lesson.claims, payload.verdicts);
   const isLive = isLiveSpec(spec);
   const { hiddenEvents = [] } = payload;
-  attachFigure({ trace, spans, beats, verdicts, isLive, hiddenEvents }, lesson.picture ?? null);
+  const lacksRace = explainNoRace({ lesson, variant, verdicts, beats, spec }) !== null;
+  const source = { trace, spans, beats, verdicts, isLive, hiddenEvents, lacksRace };
+  attachFigure(source, lesson.picture ?? null);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,

@@ -1,6 +1,7 @@
 /**
  * The step on which a link opens. A link that names no view opens on the overview, unless the
- * overview is crowded. It then opens on the step that decides the outcome.
+ * overview is crowded. It then opens on the step that decides the outcome. A lesson's overview is
+ * crowded only in a small diagram, because no single step shows the point of its story.
  */
 import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { getFigure, type FigureSource } from '../figure/figure.ts';
@@ -9,6 +10,7 @@ import { isMarked } from '../text/tone.ts';
 import { isPhone } from '../../ui/page/phone.ts';
 import { getFrames } from '../figure/frames/frames.ts';
 import { openFrame } from '../figure/frames/open-frame.ts';
+import { hasStory } from './race.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 
 /** The step by which a link names the overview. */
@@ -39,6 +41,7 @@ export function isCrowded(
   // Only the overview has the logs of both endings, which are the point of such a run.
   if (alternative && !isSmall) return false;
   const figure = getFigure(trace);
+  if (!isSmall && spec && hasStory({ id: spec.scenario }) && !trace.data.isStepwise) return false;
   const own = spec?.code === undefined || trace.data.isStepwise ? Infinity : MAX_LOAD.besideCode;
   return figure?.isCrowded === true || (figure?.load ?? 0) > (isSmall ? MAX_LOAD.small : own);
 }

@@ -18,7 +18,7 @@ interface CheckedRun {
 }
 
 /** False for a user's protocol, a model and a live cluster, which have no written story. */
-export function hasStory({ id }: Lesson): boolean {
+export function hasStory({ id }: Pick<Lesson, 'id'>): boolean {
   return id !== PROTOCOL_ID && !isModelId(id) && !isLiveId(id);
 }
 

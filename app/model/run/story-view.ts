@@ -4,12 +4,24 @@ import type { Axis, TimeScale } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, fit, isWhole, type TimeView } from '../axis/view.ts';
 import { getFigure } from '../figure/figure.ts';
+import type { Figure } from '../figure/plan.ts';
 import { hasSpec, type OpenRecording } from './open-run.ts';
 
 /** Returns the axis that a run opens with, unless its link says where to look. */
 export function getOpeningAxis(run: OpenRecording): Axis {
   const wantsTrueTime = hasSpec(run) && run.lesson.picture?.axis === 'physical';
-  return wantsTrueTime || !getFigure(run.trace) ? 'physical' : 'story';
+  const figure = getFigure(run.trace);
+  return !figure || (wantsTrueTime && !hasBunchedSteps(run.trace, figure)) ? 'physical' : 'story';
+}
+
+/** On true time, several steps need this share of their figure's duration. */
+const MIN_STEP_SHARE = 1 / 4;
+
+function hasBunchedSteps(trace: Trace, { steps, window }: Figure): boolean {
+  const times = steps.map(({ event }) => trace.at(event));
+  return (
+    times.length > 1 && times.at(-1)! - times[0]! < MIN_STEP_SHARE * (window.until - window.from)
+  );
 }
 
 /** Returns the view of the run's figure, or null if that is the whole run. */

@@ -1,4 +1,4 @@
-/** The step on which a link opens. The tests decide whether figures are crowded. */
+/** The step on which a link opens on a phone. The tests decide whether figures are crowded. */
 import { beforeEach, expect, it, vi } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
@@ -13,7 +13,11 @@ import { getShownStep, showStep } from '../story-steps.ts';
 import { follow } from '../visit.ts';
 
 const figures = vi.hoisted(() => ({ isCrowded: true }));
+const screen = vi.hoisted(() => ({ isPhone: true }));
 
+vi.mock('../../ui/page/phone.ts', async (load) => {
+  return { ...(await load()), isPhone: () => screen.isPhone };
+});
 vi.mock('../../model/figure/figure.ts', async (load) => {
   const real = await load();
   const getFigure = (trace) => Object.assign(real.getFigure(trace), figures);
@@ -38,10 +42,16 @@ beforeEach(() => {
   vi.stubGlobal('history', { state: null });
   resetState();
   figures.isCrowded = true;
+  screen.isPhone = true;
 });
 
 it.each([RUN, COMPARISON, ANSWER, `${ANSWER}&embed`])('opens %s on the violation', async (link) => {
   expect(await open(link)).toMatchObject({ isViolation: true });
+});
+
+it.each([RUN, ANSWER, FIX])('opens %s on its overview on a full screen', async (link) => {
+  screen.isPhone = false;
+  expect(await open(link)).toBeNull();
 });
 
 it('does not take the default axis for a view', async () => {

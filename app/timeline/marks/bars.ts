@@ -24,6 +24,7 @@ import {
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
 import { isCrossed, isDense, listClearSpots, listSpots } from './placement/clear-spots.ts';
+import { getFocus } from '../plot/focus.ts';
 import { getDotBoxes } from './dots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { getLaneBoxes, locateCallEnd, findCovered, showsDetails } from './placement/lane-boxes.ts';
@@ -276,9 +277,7 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
 
 /** Places the longest label that fits inside. The shortest says little, so it comes last. */
 function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
-  const operation = drawing.traceIndex.spans.operations[bar.operation];
-  if (!operation) return null;
-  const labels = getBarLabels(drawing.traceIndex, operation, measureRoom(drawing, bar, occupied));
+  const labels = listLabels(drawing, bar, occupied);
   const telling = labels.length > 1 ? labels.slice(0, -1) : labels;
   // A detailed drawing has dots all along a call.
   const glyphs = showsDetails(drawing) ? [] : getDotBoxes(drawing);
@@ -298,10 +297,20 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
 
 /** Places the longest label that fits inside the bar, if any does. */
 function placeInnerLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
-  const operation = drawing.traceIndex.spans.operations[bar.operation];
-  if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
-  const labels = getBarLabels(drawing.traceIndex, operation, measureRoom(drawing, bar, occupied));
+  if (bar.right - bar.left < 2 * LINE_HEIGHT) return null;
+  const labels = listLabels(drawing, bar, occupied);
   return findFirst(labels, (text) => placeInside(drawing, text, bar, occupied));
+}
+
+/** A figure omits a result that arrives after its edge. An earlier arrow would seem to bring it. */
+function listLabels(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): readonly string[] {
+  const { traceIndex, plot } = drawing;
+  const call = traceIndex.spans.operations[bar.operation]!;
+  const isCut = bar.outcome === 'ok' && plot.xOf(call.ended) > plot.area.right + 1;
+  const isPending =
+    isCut && traceIndex.trace.data.guide && !plot.isLive && getFocus(drawing).isFigure;
+  const shown = isPending ? { ...call, ended: -1, value: null } : call;
+  return getBarLabels(traceIndex, shown, measureRoom(drawing, bar, occupied));
 }
 
 /** The occupied x range within a bar. */

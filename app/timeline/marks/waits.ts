@@ -4,6 +4,7 @@ import { crossesBox, type Box, type Label } from '../../model/canvas/geometry.ts
 import { findFirst, labelBox, LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { listFoldedWaits, type FoldedWait } from '../../model/figure/fold/waits.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getFocus } from '../plot/focus.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
@@ -21,13 +22,9 @@ interface Waits {
 }
 
 export const waits = {
+  /** Cached per drawing, because a folded arrival needs no mark where a bar ends. */
   layOut(drawing: Drawing): readonly WaitMark[] {
-    const { folding, isFolding, isFolded } = getFocus(drawing);
-    const { arrows, hasLabels } = getArrowLayout(drawing);
-    if (!isFolding || !hasLabels) return [];
-    const drawn = arrows.flatMap(({ sent }) => folding.find(sent) ?? []);
-    const found = listFoldedWaits(drawing.traceIndex.trace, drawn, isFolded);
-    return found.flatMap((wait) => layOutWait(drawing, wait) ?? []);
+    return memoize(cache, drawing, () => layOutWaits(drawing));
   },
 
   paint(brush: Brush, { waits }: Waits, palette: Palette): void {
@@ -52,6 +49,17 @@ export const waits = {
     },
   ] satisfies readonly LegendEntry<Waits>[],
 };
+
+const cache = new WeakMap<Drawing, readonly WaitMark[]>();
+
+function layOutWaits(drawing: Drawing): WaitMark[] {
+  const { folding, isFolding, isFolded } = getFocus(drawing);
+  const { arrows, hasLabels } = getArrowLayout(drawing);
+  if (!isFolding || !hasLabels) return [];
+  const drawn = arrows.flatMap(({ sent }) => folding.find(sent) ?? []);
+  const found = listFoldedWaits(drawing.traceIndex.trace, drawn, isFolded);
+  return found.flatMap((wait) => layOutWait(drawing, wait) ?? []);
+}
 
 /** The size of a bar that has no room for text. */
 const THIN = 7;

@@ -6,7 +6,10 @@ import type { Drawing } from './drawing.ts';
 /** Among more calls, those that differ only in their values count as equal. */
 const MAX_DISTINCT = 10;
 
-/** Returns the operations that read like the two before them, unless the story needs them. */
+/**
+ * Returns the operations that read like the two before them, or in a lean figure all but a lane's
+ * first, unless the story needs them.
+ */
 export function findRepeatedCalls(
   { traceIndex, verdicts, showsAll }: Drawing,
   bars: readonly { readonly operation: number }[],
@@ -14,7 +17,8 @@ export function findRepeatedCalls(
   const { trace, spans } = traceIndex;
   const repeated = new Set<number>();
   if (showsAll || !trace.data.guide) return repeated;
-  const steps = getFigure(trace)?.steps.map(({ event }) => event) ?? [];
+  const figure = getFigure(trace);
+  const steps = figure?.steps.map(({ event }) => event) ?? [];
   const told = new Set([...steps, ...verdicts.flatMap(({ witness }) => witness)]);
   const latest = new Map<number, readonly (string | undefined)[]>();
   for (const { operation } of bars) {
@@ -25,7 +29,10 @@ export function findRepeatedCalls(
         : getBarLabels(traceIndex, call)[0];
     const [previous, earlier] = latest.get(call.lane) ?? [];
     const isTold = told.has(call.begun) || told.has(call.ended);
-    if (text === previous && text === earlier && !isTold) repeated.add(operation);
+    const isRepeat = figure?.isLean
+      ? previous !== undefined
+      : text === previous && text === earlier;
+    if (isRepeat && !isTold) repeated.add(operation);
     latest.set(call.lane, [text, previous]);
   }
   return repeated;

@@ -30,6 +30,34 @@ export const messageFixtures: readonly Fixture[] = [
     },
   },
   {
+    name: 'folded-arrival',
+    trace: buildTrace(
+      ['A', 'S1'],
+      [
+        ...sent(5, 20),
+        {
+          ms: 20,
+          kind: 'begin',
+          node: 'S1',
+          type: 'work',
+          data: { key: '', args: {}, process: 0 },
+          cause: 1,
+        },
+        { ms: 35, kind: 'fact', node: 'S1', type: 'read' },
+        { ms: 35, kind: 'end', node: 'S1', type: 'work', why: 'ok', data: {} },
+        end(40),
+      ],
+    ),
+    shown: {
+      shown: {
+        window: { from: 0, until: 40_000 },
+        key: new Set(),
+        near: new Set(),
+        faint: new Set(),
+      },
+    },
+  },
+  {
     name: 'between-servers',
     trace: buildTrace(['A', 'S1', 'S2'], [...betweenServers(5), end(40)]),
   },

@@ -47,9 +47,13 @@ const ONLY_COUNTEREXAMPLE = {
   'coverage.seeds': '1',
 };
 
-export function drawScreens(seed: number, count: number): Screen[] {
+export function drawScreens(
+  seed: number,
+  count: number,
+  kinds: readonly Screen['kind'][] = SCREEN_KINDS,
+): Screen[] {
   return Array.from({ length: count }, (_, number) => {
-    const kind = SCREEN_KINDS[number % SCREEN_KINDS.length]!;
+    const kind = kinds[number % kinds.length]!;
     return { kind, ...DRAW[kind](createPicker(seed, `screen ${number}`)) };
   });
 }

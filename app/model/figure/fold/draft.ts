@@ -9,6 +9,7 @@ export const BUDGETS = {
   whole: { arrows: 22, crossings: 5, passes: 16 },
   begun: { arrows: 28, crossings: 6, passes: 40 },
   highlighted: { arrows: 28, crossings: 8, passes: Infinity },
+  lean: { arrows: 18, crossings: 3, passes: 24 },
   others: { arrows: 16, crossings: 4, passes: 16 },
 } as const satisfies Record<string, Budget>;
 

@@ -15,6 +15,8 @@ import { lacksFacts, NEWS } from './news.ts';
 import { getFolding, isTransport, type Folding } from './rule.ts';
 import { getDataNumber } from '../../../../sim-core/trace/details.ts';
 import { listHighlighted } from '../../trace-index/drawings.ts';
+import { completeStory } from './lean.ts';
+import { listReadSources } from './read-sources.ts';
 import { BUDGETS, Draft, VISIBLE, type Round } from './draft.ts';
 
 /** What a figure draws within its window. Messages are given by their send events. */
@@ -27,9 +29,11 @@ export interface Selection {
   readonly faint: ReadonlySet<number>;
   /** The lanes on which the figure draws nothing. */
   readonly unused?: readonly number[];
+  /** True if a full selection would crowd the figure, so that it has little besides its story. */
+  readonly isLean?: boolean;
 }
 
-interface Subject extends Pick<Selection, 'window' | 'key'> {
+interface Subject extends Pick<Selection, 'window' | 'key' | 'isLean'> {
   /** The number of arrows for which the figure's other marks leave room. */
   readonly spare?: number;
 }
@@ -48,7 +52,7 @@ const MAX_LAST_MESSAGES = 8;
 export function selectOverview(
   traceIndex: TraceIndex,
   options: DiagramOptions | null,
-  { window, key, spare = Infinity }: Subject,
+  { window, key, spare = Infinity, isLean }: Subject,
   room = 1,
 ): Selection {
   const { trace } = traceIndex;
@@ -68,22 +72,30 @@ export function selectOverview(
   }
   const rounds = groupRounds(trace, folding, inside, draft.front);
   for (const retry of listRetries(trace, folding, pinned, inside)) draft.complete([retry]);
+  for (const source of listReadSources(traceIndex, inside, window)) draft.complete([source]);
+  // A message from before the window would be only the tip of an arrow.
+  const isInside = ({ span }: Message): boolean => trace.at(span.sent) >= window.from;
+  const listOthers = (): Round[] =>
+    omitRepeats(trace, folding, rounds, draft.has).filter(([first]) => isInside(first!));
+  const isWhole = ([first]: Round): boolean => isInside(first!.request ?? first!);
+  const vote = inside.findLast((one) => isWinningVote(folding, one));
+  const votes = vote ? [vote, ...listEarlierVotes(trace, vote)] : [];
+  if (isLean) {
+    if (vote) draft.add(votes, BUDGETS.whole);
+    completeStory(traceIndex, draft, folding, rounds);
+    addOthers(draft, folding, listOthers().filter(isWhole), 0);
+    return { window, key, isLean, near: toSends(draft.front), faint: toSends(draft.faint) };
+  }
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
   // The votes that win the last election come before those that lose another.
-  const vote = inside.findLast((one) => isWinningVote(folding, one));
-  if (vote) draft.add([vote, ...listEarlierVotes(trace, vote)], BUDGETS.begun);
+  if (vote) draft.add(votes, BUDGETS.begun);
   const results = listResults(trace, folding, rounds, draft);
   for (const round of [...results, ...listElections(trace, folding, rounds)]) {
     if (draft.hasRoom()) draft.complete(round);
   }
-  // A message from before the window would be only the tip of an arrow.
-  const isInside = ({ span }: Message): boolean => trace.at(span.sent) >= window.from;
-  const others = omitRepeats(trace, folding, rounds, draft.has).filter(([first]) =>
-    isInside(first!),
-  );
-  const whole = others.filter(([first]) => isInside(first!.request ?? first!));
-  addOthers(draft, folding, whole, spare);
+  const others = listOthers();
+  addOthers(draft, folding, others.filter(isWhole), spare);
   addLastRounds(trace, draft, folding, others);
   // If only a retry gets a reply, the drawn request would seem to have none.
   const isReceivedReply = (one: Message): boolean =>

@@ -1,8 +1,10 @@
 /** Repeats. A message that stands for folded ones says how often it was sent. */
-import { bisector, greatest } from 'd3-array';
-import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { bisector, greatest, group } from 'd3-array';
+import { memoize } from '../../../ui/page/memoize.ts';
 import type { TimeView } from '../../axis/view.ts';
-import { isBroadcast, type Message } from './exchanges.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { computeLabels } from '../message-labels.ts';
+import { getExchanges, isBroadcast, type Message } from './exchanges.ts';
 import { overlaps } from './overview.ts';
 import { formatTimes } from '../../../../sim-core/base/text/format.ts';
 
@@ -20,26 +22,30 @@ const MAX_READ = 200;
 
 /** Counts each series that is partly folded, by the send event of its first drawn message. */
 export function countRepeats(
-  trace: Trace,
+  traceIndex: TraceIndex,
   drawn: readonly Message[],
   view: TimeView,
   isFolded: (message: Message) => boolean,
 ): Map<number, Repeats> {
+  const { trace } = traceIndex;
   const byTime = bisector(({ span }: Message): number => trace.at(span.sent));
-  const findInView = ({ series }: Message): { first: number; times: number } => {
+  const findInView = (message: Message): { first: number; times: number } => {
+    const series = listCounted(traceIndex, message);
     let first = byTime.left(series, view.from);
     while (first > 0 && overlaps(trace, series[first - 1]!, view)) first--;
     return { first, times: byTime.right(series, view.until) - first };
   };
   const listInView = (message: Message): Message[] => {
     const { first, times } = findInView(message);
-    return message.series.slice(first, first + Math.min(times, MAX_READ));
+    return listCounted(traceIndex, message).slice(first, first + Math.min(times, MAX_READ));
   };
   const counts = new Map<number, Repeats>();
   const seen = new Set<readonly Message[]>();
   for (const message of drawn) {
-    const { span, series, request, broadcast } = message;
-    if (request || series.length === 1 || seen.has(series)) continue;
+    const { span, request, broadcast } = message;
+    if (request || message.series.length === 1) continue;
+    const series = listCounted(traceIndex, message);
+    if (seen.has(series)) continue;
     seen.add(series);
     const { first, times } = findInView(message);
     const sends = listInView(message);
@@ -61,13 +67,47 @@ export function countRepeats(
     };
     const lost = sends.filter((one) => one.span.fate === 'lost').length;
     const share = span.fate === 'lost' &&
-      lost < sends.length && { note: `${lost} of ${sends.length} lost` };
+      lost < times &&
+      times <= MAX_READ && { note: `${lost} of ${times} lost` };
     // The count includes the drawn repeats. A broadcast's count is per receiver, and is no total.
-    const isDrawnAgain = drawn.some((one) => one !== message && one.series === series);
+    const isDrawnAgain = drawn.some((one) => one !== message && sends.includes(one));
     const total = isDrawnAgain && !isBroadcast(message) && { note: `${times} in all` };
     counts.set(span.sent, { times, to: to ?? null, ...total, ...share, ...place });
   }
   return counts;
+}
+
+const cache = new WeakMap<TraceIndex, Map<number, Map<string | undefined, Message[]>>>();
+
+/**
+ * Returns the tries of a message's request, or else all on its link that have its label. A reader
+ * cannot tell two heartbeats apart by a field that the label omits.
+ */
+function listCounted(traceIndex: TraceIndex, message: Message): readonly Message[] {
+  const { trace } = traceIndex;
+  const { place, peer, type, detail, places, types } = trace.data;
+  const { series, span } = message;
+  const id = trace.requestNumber(span.sent);
+  const isTry = (one: Message): boolean => trace.requestNumber(one.span.sent) === id;
+  if (id > 0 && series.length > 1 && isTry(series[0]!) && isTry(series.at(-1)!)) return series;
+  const getLink = (sent: number): number =>
+    (place[sent]! * places.length + peer[sent]!) * types.length + type[sent]!;
+  const labels = new Map<number, string | undefined>();
+  const getLabel = ({ span: { sent } }: Message): string | undefined =>
+    memoize(labels, detail[sent]!, () => computeLabels(trace, sent).texts.at(-1));
+  const link = getLink(span.sent);
+  const byLabel = memoize(
+    memoize(cache, traceIndex, () => new Map()),
+    link,
+    () => {
+      const { messages } = getExchanges(traceIndex);
+      const sends = messages.filter(
+        (one) => one.span.copy === 0 && getLink(one.span.sent) === link,
+      );
+      return group(sends, getLabel);
+    },
+  );
+  return byLabel.get(getLabel(message)) ?? series;
 }
 
 /** Returns a message's labels with their count, from longest to shortest. */

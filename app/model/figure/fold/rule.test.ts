@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { dropAt, sampleRun } from '../../../testing/sample-run.ts';
 import { buildIndex, buildTrace } from '../../../timeline/testing/build-trace.ts';
+import { getTraceIndex } from '../../trace-index/trace-index.ts';
 import { countRepeats } from './repeats.ts';
 import { getFolding } from './rule.ts';
 import { describeFolded } from '../folded-line.ts';
@@ -65,11 +66,12 @@ describe('in Raft', () => {
 });
 
 it('folds handshakes, and counts the tries of a request across sockets', () => {
-  const { trace } = sampleRun({ scenario: 'rpc/retry-storm', variant: 'fixed', seed: 1 });
+  const { trace, spans } = sampleRun({ scenario: 'rpc/retry-storm', variant: 'fixed', seed: 1 });
   const { kept, listTypes, ofType } = fold(trace);
   expect(listTypes(kept)).toEqual(new Set(['request', 'reply']));
   const [first] = ofType('request').filter(({ span }) => trace.event(span.sent).node === 'C2');
-  const count = (until) => countRepeats(trace, [first], { from: 0, until }, (one) => one !== first);
+  const index = getTraceIndex(trace, spans);
+  const count = (until) => countRepeats(index, [first], { from: 0, until }, (one) => one !== first);
   expect([...count(trace.ends).values()]).toEqual([{ times: 3, to: null }]);
   expect(count(trace.at(first.span.until)).size).toBe(0);
 });

@@ -81,9 +81,7 @@ describe('the election', () => {
   });
 
   it('names its timeouts', () => {
-    expect(new Set(scene.timeouts.map(({ text }) => text))).toEqual(
-      new Set(['election timeout', 'timeout']),
-    );
+    expect(new Set(scene.timeouts.map(({ text }) => text))).toEqual(new Set(['election timeout']));
   });
 });
 

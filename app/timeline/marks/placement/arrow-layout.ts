@@ -114,7 +114,7 @@ function addDetours(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[]
 function noteFolded(drawing: Drawing, arrows: ArrowMark[]): ArrowMark[] {
   const { traceIndex, plot, omissions, furniture } = drawing;
   const { trace, messages, spans } = traceIndex;
-  const { folding, isFolding, isFolded } = getFocus(drawing);
+  const { folding, isFolding, isFigure, isFolded } = getFocus(drawing);
   if (!isFolding || furniture === 'bare' || plot.isLive) return arrows;
   const { from, until } = plot.visible;
   const inView = messages.count(from, until);
@@ -131,14 +131,14 @@ function noteFolded(drawing: Drawing, arrows: ArrowMark[]): ArrowMark[] {
     span.until >= 0 || trace.at(span.sent) >= from || computeArrowPath(drawing, span) !== null;
   const folded = [...sample, ...calls].filter(isFolded).filter(isInView);
   const kept = folding.intervals.count(from, until);
-  const total =
-    inView <= MAX_COUNTED ? folded.length : inView - (kept > MAX_ARROWS ? kept : arrows.length);
+  const unfolded = kept > MAX_ARROWS && !isFigure ? kept : arrows.length;
+  const total = inView <= MAX_COUNTED ? folded.length : inView - unfolded;
   const drawn = new Set(arrows.map(({ sent }) => sent));
   omissions.noteFolded(describeFolded(trace, folded, total, drawn));
   if (total === 0 || kept > DENSE_THRESHOLD || arrows.length > MAX_LABELLED.recording)
     return arrows;
   const front = arrows.filter(isInFront).flatMap(({ sent }) => folding.find(sent) ?? []);
-  const counts = countRepeats(trace, front, plot.visible, isFolded);
+  const counts = countRepeats(traceIndex, front, plot.visible, isFolded);
   return arrows.map((arrow) => ({ ...arrow, repeats: counts.get(arrow.sent) ?? null }));
 }
 
