@@ -176,6 +176,7 @@ class LessonNarrator implements ScriptNarrator {
       (one) => !others.some(({ draft, isRepeat }) => isRepeat && draft === one),
     );
     this.outcomes.seeNews(news.map((draft) => this.reword(draft)));
+    if (news.length === 0 && all.length > 0) this.outcomes.seeRepeat();
     // The outcome already covers what repeats.
     const drafts = this.hasOutcome ? [] : all;
     this.news = [];

@@ -60,6 +60,12 @@ export class Script {
     );
   }
 
+  /** The author's last sentence, once it has been told of a run that still follows the story. */
+  get lastStep(): string | undefined {
+    const last = this.lines.at(-1);
+    return last && !this.hasDiverged && this.told.has(last) ? last.text : undefined;
+  }
+
   /** Returns true if a beat matches the event. It then matters even in a run that has diverged. */
   see(event: TraceEvent, entered?: readonly string[]): boolean {
     if (!this.unedited) return false;

@@ -1,6 +1,7 @@
 /** The run without the user's edits. It shows what they have cost, and what they have not caused. */
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { Lesson } from '../../../../lesson/lesson.ts';
+import { isObservationIn } from '../../../../lesson/observation.ts';
 import { isLeftOpen, type TraceEvent } from '../../../../trace/event.ts';
 import type { Guide } from '../../../../trace/guide.ts';
 import type { WatchedRun } from '../../../story/beat.ts';
@@ -45,6 +46,10 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
     isLeftOpen: ({ node, name, begin }) => open.has(`${node} ${name} ${begin.at}`),
     isAnswered: ({ node, peer, type }) => answered.has(`${node} ${peer} ${type}`),
     isShared: (verdict) => findOwn(verdict)?.sentence === verdict.sentence,
-    isRequired: ({ claim }) => lesson.variants.some(({ expect }) => expect[claim]?.is === 'holds'),
+    isRequired({ claim }) {
+      const isConflict = lesson.claims.some(({ name, conflict }) => name === claim && conflict);
+      const isWatched = lesson.variants.some((variant) => isObservationIn(lesson, variant, claim));
+      return !isConflict && !isWatched;
+    },
   };
 }

@@ -33,6 +33,8 @@ export class Ledger {
   readonly overflows = new Map<string, { readonly count: number; readonly last: TraceEvent }>();
   /** By client and operation: the latest call that has ended. The latest of all comes last. */
   readonly results = new Map<string, Call>();
+  /** By request or job: the index of its latest execution. */
+  readonly executed = new Map<string, number>();
   readonly ended = { all: 0, ok: 0 };
   /** By node: the latest decision or belief that it has reported. The latest of all comes last. */
   readonly reports = new Map<NodeId, TraceEvent>();
@@ -101,6 +103,8 @@ export class Ledger {
 
   private seeFact(event: TraceEvent): void {
     const { type, node } = event;
+    if (type === 'executed')
+      setLast(this.executed, String(getFields(event.data)['request']), event.index);
     if (type === 'stands' || type === 'resigns') this.leaders.delete(node);
     if (type === 'stands') {
       this.candidacies.count++;

@@ -37,6 +37,7 @@ interface OutcomeSources {
   readonly script: {
     /** True while the story has more to tell. */
     readonly isUnfolding: boolean;
+    readonly lastStep: string | undefined;
     readonly unedited: WatchedRun | null;
     findLastLine(verdict: Verdict): { readonly text: string } | undefined;
   };
@@ -104,6 +105,11 @@ export class Outcomes {
     return null;
   }
 
+  /** Notes that a repeat has replaced the latest news on the screen. */
+  seeRepeat(): void {
+    this.latest = null;
+  }
+
   /**
    * Adds the outcome to the last caption of a run without a violation, unless all went well.
    * @param keepsReason true if that caption names an observation or an undecided claim
@@ -138,7 +144,8 @@ export class Outcomes {
   /** The effect of a command, and the last sentence of a story, are outcomes themselves. */
   private needsResult({ text }: Summary): boolean {
     const { latest, ledger } = this;
-    if (!latest || latest.call?.command) return false;
+    if (!latest) return this.newsAt > 0;
+    if (latest.call?.command) return false;
     if (latest.kind === 'action') return latest.mark !== undefined;
     if (ledger.editedAt !== null && ledger.editedAt >= (this.commandAt ?? 0)) return true;
     return this.commandAt === null && !latest.isBeat && text !== latest.text;
@@ -171,6 +178,7 @@ export class Outcomes {
       verdicts: verdicts.filter(({ claim }) => !this.findings.has(claim)),
       told: [...this.findings.values()],
       baseline: (this.baseline ??= readBaseline(script.unedited, lesson, this.telling.guide)),
+      lastStep: script.lastStep,
       describeMachines: () => machines.describeStates(),
       // The author's sentence may say what never happens.
       findStoryLine: (one: Verdict) => (isAtRest ? script.findLastLine(one)?.text : undefined),

@@ -26,10 +26,10 @@ const PAST: Readonly<Record<string, string>> = {
 const MAX_RESULTS = 3;
 
 /** Words a claim that would be violated if the run ended now. */
-export function describeUnmet(verdict: Verdict, isAtRest: boolean, { guide }: Telling): Statement {
+export function describeUnmet(verdict: Verdict, mayChange: boolean, { guide }: Telling): Statement {
   const { kind, sentence, witness, headline, code } = verdict;
   if (code === 'deadlock') return { text: 'The run is deadlocked.', events: witness };
-  const own = isAtRest ? sentence : `So far, ${toClause(sentence)}.`;
+  const own = mayChange ? `So far, ${toClause(sentence)}.` : sentence;
   // A generated sentence would speak of the end of the run.
   const text = headline === undefined ? own : `“${nameClaim(verdict, guide)}” is false so far.`;
   // The witness of a missing event is only the run's last event.
@@ -72,12 +72,19 @@ export function listAchievements(
   const texts = (...all: (string | undefined)[]): Statement[] => {
     return all.flatMap((text) => (text ? { text, events: [] } : []));
   };
-  // A goal that was met early says less than the calls that have followed it.
-  const isLate = (goal?.witness.at(-1) ?? Infinity) >= (succeeded.at(-1)?.begin.index ?? 0);
+  const [job = '', executedAt = 0] = [...ledger.executed].at(-1) ?? [];
+  // A client's request has an id such as `A#2`, and the calls already count those.
+  const isJob = job !== '' && !job.includes('#') && succeeded.length === 0;
+  const { size } = ledger.executed;
+  const jobs = `${count(size, 'job')} ${size > 1 ? 'have' : 'has'} been run.`;
+  // A goal that was met early says less than the work that has followed it.
+  const isLate =
+    (goal?.witness.at(-1) ?? Infinity) >= (succeeded.at(-1)?.begin.index ?? executedAt);
   return [
     ...texts(countCalls(ledger, scene)),
     ...reports.toReversed(),
     ...texts(isLate && !(isLiteral && succeeded.length > 0) ? met : undefined),
+    ...texts(isJob && !(isLate && met) ? jobs : undefined),
     ...succeeded.slice(-1).map((call) => describeResult(call, telling)),
     ...texts(leader && `${nameNode(leader.node)} leads ${term}.`),
   ];

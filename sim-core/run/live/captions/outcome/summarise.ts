@@ -29,6 +29,8 @@ export interface RunState extends Moment {
   readonly told: readonly ToldFinding[];
   /** Returns the author's sentence about a verdict, if it is true of this run. */
   findStoryLine(verdict: Verdict): string | undefined;
+  /** The story's last sentence, if the run has kept to the story and has come to its end. */
+  readonly lastStep: string | undefined;
   describeMachines(): readonly string[];
 }
 
@@ -71,6 +73,8 @@ export function summarise(state: RunState, ledger: Ledger, telling: Telling): Su
     ...listFaults(ledger, telling, known),
     ...others,
     ...losses,
+    // An observation does not say how the run has ended.
+    ...(stall || violations.length > 0 ? [] : listAchievements(state.verdicts, ledger, telling)),
   ];
   return { ...compose(first, reasons), isPlain: false, ...(stall && { stall }) };
 }
@@ -82,7 +86,7 @@ function tellResult(
   ledger: Ledger,
   telling: Telling,
 ): Summary {
-  const end = { text: state.isAtRest ? AT_REST : GOES_ON, events: [] };
+  const end = { text: state.lastStep ?? (state.isAtRest ? AT_REST : GOES_ON), events: [] };
   const sentences = [...state.describeMachines(), ...state.told.map(({ text }) => text)];
   const results = [
     ...losses,
@@ -155,14 +159,14 @@ function listUnmet(state: RunState, ledger: Ledger, telling: Telling): Finding[]
   const observed = violated.filter((one) => isNotable(one) && !isFailure(one));
   return [...failures, ...observed].map((verdict): Finding => {
     const isShared = baseline.isShared(verdict);
-    const line = state.findStoryLine(verdict);
+    const line = state.findStoryLine(verdict) ?? state.lastStep;
     const waits = findScriptWaits(ledger, telling, verdict.code === 'deadlock');
     const details = [
       ...(line ? [{ text: line, events: [] }] : waits ? [waits, ...waits.details] : []),
       ...(isShared ? [] : findFirstStop(ledger, telling)),
     ];
     return {
-      ...describeUnmet(verdict, isAtRest, telling),
+      ...describeUnmet(verdict, !isAtRest && isFailure(verdict), telling),
       details,
       isShared,
       ...(stall && { stall }),
