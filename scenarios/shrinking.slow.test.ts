@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { startMinimizing, type MinimizeOptions } from '../sim-core/explore/shrink/minimize.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { crash, restart } from '../sim-core/network/faults.ts';
+import { runForDisplay } from '../sim-core/run/display/display-run.ts';
 import { describeSteps, openGuidedTrace } from '../sim-core/run/steps/describe-steps.ts';
 import { extractSteps } from '../sim-core/run/steps/extract-steps.ts';
 import { run } from '../sim-core/run/run.ts';
@@ -84,6 +85,25 @@ describe('shrinking', () => {
     expect(limit).toContain('depends on elapsed time');
     const taken = replayLink(scenario, spec).followed?.taken ?? [];
     expect(new Set(taken.map((one) => one?.late))).toEqual(new Set([0]));
+  });
+
+  it('keeps the loss that stalls a ring, although a later crash would stall it too', () => {
+    const interventions = [{ do: 'fault', at: 600_000, fault: crash('B') }] as const;
+    const { steps } = shrinkRun(getFailingRun('ring/resize', { seed: 2, interventions }), {
+      claim: 'member-stands-for-ever',
+      seeds: 1,
+    });
+    const faults = steps.flatMap((step) => ('fault' in step ? step.fault.type : []));
+    expect(faults).toEqual(['reset']);
+  });
+
+  it('captions the events of the lesson’s race, each in other words', () => {
+    const [scenario, long] = getFailingRun('kvs/watch-chaining', { seed: 28 });
+    const { spec } = shrinkRun([scenario, long], { claim: 'states-missed', seeds: 1 });
+    const shown = runForDisplay([scenario], spec, { asks: false, isFrozen: false });
+    const labels = shown.value.beats.flatMap(({ label }) => label ?? []);
+    expect(new Set(labels).size).toBe(labels.length);
+    expect(labels.join('\n')).toMatch(/state = starting.*\n.*state = running.*\n.*watch job 7/);
   });
 
   it('keeps only steps that the fixed variants pass', () => {

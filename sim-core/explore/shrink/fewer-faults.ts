@@ -68,8 +68,9 @@ export class FaultShrinker {
     if (result === null || (original.ended === 'quiet' && result.ended !== 'quiet')) return false;
     if (![...findUnrepaired(getTrace(result))].every((one) => unrepaired.has(one))) return false;
     const failure = followToEnd(trials, result, this.best.pieces);
-    if (failure) this.best = failure;
-    return failure !== null;
+    if (!failure || !trials.keepsRace(failure)) return false;
+    this.best = failure;
+    return true;
   }
 }
 

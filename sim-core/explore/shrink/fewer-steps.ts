@@ -72,7 +72,10 @@ export class StepShrinker {
     const failure =
       followed && countOvertakes(followed) <= countOvertakes(this.best) ? followed : null;
     const spared = failure ? this.trials.findPassingVariants(failure) : [];
-    const isSameFailure = failure !== null && this.spared.every((one) => spared.includes(one));
+    const isSameFailure =
+      failure !== null &&
+      this.spared.every((one) => spared.includes(one)) &&
+      this.trials.keepsRace(failure);
     if (isSameFailure) {
       this.best = failure;
       this.spared = spared;

@@ -14,12 +14,7 @@ import { startShrinking, type ShrinkOptions, type ShrinkTask } from './shrink.ts
 import { findSafeVariants } from './safe-variants.ts';
 import { hasSameCause } from './same-cause.ts';
 import { keepsClocks } from './trials.ts';
-import {
-  DEFAULT_STATES,
-  type MinimizeReport,
-  type SearchReport,
-  type ShrinkReport,
-} from '../../reports/search.ts';
+import { DEFAULT_STATES, type MinimizeReport, type SearchReport } from '../../reports/search.ts';
 import type { Search } from '../exhaustive/search.ts';
 import { findUnbudgetedFaults, searchShorter } from '../exhaustive/shorter.ts';
 import { keepReadingsPossible } from './minimize-timed.ts';
@@ -73,7 +68,7 @@ class Minimizer implements MinimizeTask {
     if (this.conclusion) return false;
     if (search) {
       if (search.advance(STATES_PER_ADVANCE) && search.report().states < states) return true;
-      this.conclusion = conclude(scenario, shrinking.report(), search.report());
+      this.conclusion = conclude(scenario, shrinking, search.report());
     } else if (!shrinking.advance()) {
       const { spec, claim, limit } = shrinking.report();
       if (limit !== null) this.conclusion = { shorter: limit };
@@ -99,7 +94,8 @@ class Minimizer implements MinimizeTask {
   }
 }
 
-function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport): Conclusion {
+function conclude(scenario: Scenario, shrinking: ShrinkTask, search: SearchReport): Conclusion {
+  const shrunk = shrinking.report();
   const { reach, depth, states, budgets, hasReadings } = search;
   const finding = search.findings.find(({ claim }) => claim === shrunk.claim);
   if (finding?.outcome === 'not judged')
@@ -115,7 +111,7 @@ function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport
     findUnbudgetedFaults(faults).length > 0 ? ', plus the other faults of this run' : '';
   const within = `within these budgets: ${describeBudgets(budgets)}${otherFaults}.${readings}`;
   if (finding?.outcome === 'violated')
-    return acceptShorter(scenario, shrunk, finding.steps, within);
+    return acceptShorter(scenario, shrinking, finding.steps, within);
   if (reach === 'all' || reach === 'depth') {
     return {
       isProven: true,
@@ -136,10 +132,11 @@ const NOT_SEARCHED = 'Model checking does not apply to a live run.';
 /** Accepts the search's untimed counterexample only if it shows the same failure in a timed run. */
 function acceptShorter(
   scenario: Scenario,
-  { spec: original, claim, steps: shrunkSteps }: ShrinkReport,
+  shrinking: ShrinkTask,
   steps: readonly Step[],
   within: string,
 ): Conclusion {
+  const { spec: original, claim, steps: shrunkSteps } = shrinking.report();
   const spec = withSteps(original, steps, findSteps(original)?.smallest ? { smallest: true } : {});
   const { verdicts, events, notApplied } = run(scenario, spec);
   const found = `The search found a sequence of ${count(steps.length, 'step')}`;
@@ -156,7 +153,7 @@ function acceptShorter(
   const [before = {}, after = {}] = [run(scenario, original).verdicts, verdicts].map((all) =>
     all.find((one) => one.claim === claim),
   );
-  if (!hasSameCause(before, after)) {
+  if (!hasSameCause(before, after) || !shrinking.keepsRace({ spec, events })) {
     return { shorter: `${MAY_BE_SHORTER} ${found}, but that is a different failure.` };
   }
   if (!keepsClocks(buildCluster(scenario, original), original, steps)) {

@@ -20,6 +20,7 @@ import { buildCluster, runCluster, type RunResult } from '../../run/run.ts';
 import type { Cluster, Scenario } from '../../lesson/scenario.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import type { RunSpec } from '../../spec/spec.ts';
+import { getStory } from '../../run/display/display-run.ts';
 import { extractSteps } from '../../run/steps/extract-steps.ts';
 import { findSteps } from '../../spec/steps.ts';
 import { ActionShrinker } from './fewer-actions.ts';
@@ -38,7 +39,7 @@ export interface ShrinkOptions {
   readonly claim?: string;
   /**
    * Maximum number of failing seeds to shrink, including the run's own. Defaults to
-   * `DEFAULT_SEEDS`.
+   * `DEFAULT_SEEDS`. With 1, the result also keeps the run's own race (`same-race.ts`).
    */
   readonly seeds?: number;
   /** For a spec from `compactRun`: the size of the run that was compacted. */
@@ -49,6 +50,8 @@ export interface ShrinkTask {
   /** Works for a few milliseconds. Returns false when done. */
   advance(): boolean;
   report(): ShrinkReport;
+  /** False if the result must keep the run's race, and this run has another. */
+  keepsRace(run: Pick<Failure, 'spec' | 'events'>): boolean;
 }
 
 /** Event budgets for the first seed and for the final polish, whatever the number of seeds. */
@@ -79,6 +82,7 @@ export function startShrinking(
     isLoose,
   );
   trials.keepDownLimitsOf(spec);
+  if (seeds === 1 && !isLoose) trials.keepRaceOf(spec, getStory(scenario, spec.variant));
   const original = trials.run(spec, { record: true });
   const first =
     original &&
@@ -170,6 +174,10 @@ class Shrinker implements ShrinkTask {
     const until = this.trials.spent + EVENTS_PER_ADVANCE;
     while (!this.isDone && this.trials.spent < until) this.isDone = this.work.next().done === true;
     return !this.isDone;
+  }
+
+  keepsRace(run: Pick<Failure, 'spec' | 'events'>): boolean {
+    return this.trials.keepsRace(run);
   }
 
   report(): ShrinkReport {

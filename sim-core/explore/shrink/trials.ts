@@ -12,12 +12,14 @@ import { standardStepper } from '../../kernel/parts/stepper.ts';
 import type { TakenStep } from '../../kernel/world/world.ts';
 import type { Recorder } from '../../kernel/events/recorder.ts';
 import { runCluster, type RunOptions, type RunResult } from '../../run/run.ts';
+import type { Beat } from '../../lesson/lesson.ts';
 import { isCommandStep } from '../../lesson/live.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps, withSteps } from '../../spec/steps.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
 import type { SafeVariant } from './safe-variants.ts';
+import { createRaceTest, type RaceTest } from './same-race.ts';
 
 /** A step, and the index of the original run's event that it comes from, or -1. */
 export interface TracedStep {
@@ -57,6 +59,7 @@ export class Trials {
   /** True if the claim declares that a violation is irreversible. */
   private readonly isSettled: boolean;
   private downLimits: readonly DownLimit[] = [];
+  private raceTest: RaceTest | null = null;
 
   /** @param isLoose true if the timed interventions are matched by kind (`fewer-actions.ts`) */
   constructor(
@@ -84,6 +87,17 @@ export class Trials {
     const recorder = watchDownLimits(downLimits);
     this.run(spec, { recorder });
     this.downLimits = downLimits.filter((limit) => !recorder.exceeded.has(limit));
+  }
+
+  /** Makes `keepsRace` accept only the race of this run. */
+  keepRaceOf(spec: RunSpec, story: readonly Beat[]): void {
+    this.raceTest = createRaceTest(this.whole, story, spec);
+  }
+
+  keepsRace({ spec, events }: Pick<Failure, 'spec' | 'events'>): boolean {
+    if (!this.raceTest) return true;
+    this.spent += events + RUN_SETUP_COST;
+    return this.raceTest(spec);
   }
 
   /** Returns null if the claim is not violated, or if too many nodes are down. */

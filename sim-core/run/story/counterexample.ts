@@ -11,14 +11,25 @@ import { labelVerdict, stateVerdict, type TonedVerdict } from './verdicts.ts';
 
 const MAX_CAPTIONS = 5;
 
+/** Why a step has a caption, the most important last. */
+const REASONS = ['witness', 'race', 'fault'] as const;
+
+interface Caption {
+  readonly label: string;
+  readonly reason: (typeof REASONS)[number];
+}
+
 /**
- * Only the decisive steps have captions: the faults and the steps of the witness.
+ * Only the decisive steps have captions: the faults, the events of the lesson's story, and the
+ * steps of the witness.
  * @param verdicts the most severe first
+ * @param race the events that the lesson's story matches
  */
 export function tellSteps(
   trace: Trace,
   { steps, goesOn }: Steps,
   verdicts: readonly TonedVerdict[],
+  race: readonly number[],
 ): LocatedBeat[] {
   const found = extractSteps(trace);
   const lasso = verdicts.find((one) => one.lasso);
@@ -26,21 +37,23 @@ export function tellSteps(
   const witness = (verdict?.witness ?? []).filter((event) => !isLeftOpen(trace.event(event)));
   const told = found.slice(0, steps.length).map((step, position) => {
     const next = found[position + 1];
-    const own = witness.findLast((one) => step.event <= one && one < (next?.event ?? Infinity));
-    const isFault = isFaultStep(trace, step);
-    // The arrow's label already says what a step receives.
-    const hasNews = own !== undefined && !lasso && !['step', 'deliver'].includes(trace.kind(own));
-    const decisive = isFault ? step.event : hasNews ? own : undefined;
-    const label = decisive === undefined ? undefined : describeEvent(trace, decisive)?.label;
-    return { event: step.event, sentence: describeStepUntil(trace, step, next), label, isFault };
+    const isOwn = (one: number) => step.event <= one && one < (next?.event ?? Infinity);
+    const news = lasso ? {} : { race: race.findLast(isOwn), witness: witness.findLast(isOwn) };
+    // A lost message says more than the broken connection that loses it.
+    const loss = race.find((one) => isOwn(one) && trace.kind(one) === 'lose');
+    const fault = isFaultStep(trace, step) ? (loss ?? step.event) : undefined;
+    const caption = chooseCaption(trace, { ...news, fault });
+    return { event: step.event, sentence: describeStepUntil(trace, step, next), caption };
   });
-  const labelled = told.filter(({ label }) => label !== undefined);
-  const captioned = [...labelled.filter((one) => !one.isFault), ...labelled.filter(isFaultBeat)];
-  const beats = told.map((one): LocatedBeat => {
-    const { event, sentence, label } = one;
-    const hasCaption = label !== undefined && captioned.slice(-MAX_CAPTIONS).includes(one);
-    return hasCaption ? toBeat(event, { sentence, label }) : { event, text: `${sentence}.` };
+  const captions = told.flatMap(({ caption }) => caption ?? []);
+  const shown = REASONS.flatMap((reason) => captions.filter((one) => one.reason === reason))
+    .filter((one, index, all) => !isRepeated(one, all.slice(index + 1)))
+    .slice(-MAX_CAPTIONS);
+  const beats = told.map(({ event, sentence, caption }): LocatedBeat => {
+    if (!caption || !shown.includes(caption)) return { event, text: `${sentence}.` };
+    return toBeat(event, { sentence, label: caption.label });
   });
+  if (goesOn && !lasso) beats.push(...tellRest(trace, race, found[steps.length]?.event));
   if (!verdict) return beats;
   if (verdict.lasso) return markLoop(beats, verdict.lasso.from);
   const last = beats.at(-1);
@@ -57,8 +70,33 @@ export function tellSteps(
   return end < 0 ? beats : [...beats, { ...closing, event: end, text: statement }];
 }
 
-function isFaultBeat({ isFault }: { readonly isFault: boolean }): boolean {
-  return isFault;
+/** Tells the events of the lesson's story in the part of a run that follows its listed steps. */
+function tellRest(trace: Trace, race: readonly number[], from = Infinity): LocatedBeat[] {
+  const events = [...new Set(race)].filter((event) => event >= from).sort((a, b) => a - b);
+  return events.flatMap((event) => {
+    const wording = describeEvent(trace, event);
+    return wording ? toBeat(event, wording) : [];
+  });
+}
+
+/** @param events the step's decisive events */
+function chooseCaption(
+  trace: Trace,
+  events: { readonly [Reason in Caption['reason']]?: number | undefined },
+): Caption | undefined {
+  const captions = REASONS.flatMap((reason) => {
+    const event = events[reason];
+    // The arrow's label already says what a step receives.
+    const isPlain = reason === 'witness' && ['step', 'deliver'].includes(trace.kind(event ?? 0));
+    const label = event === undefined || isPlain ? undefined : describeEvent(trace, event)?.label;
+    return label === undefined ? [] : { label, reason };
+  });
+  return captions.at(-1);
+}
+
+/** Two nodes may crash, but the same words for several other steps tell none of them apart. */
+function isRepeated({ label, reason }: Caption, others: readonly Caption[]): boolean {
+  return reason !== 'fault' && others.some((other) => other.label === label);
 }
 
 function markLoop(beats: readonly LocatedBeat[], from: number): LocatedBeat[] {

@@ -34,7 +34,10 @@ export function tellStory(source: StorySource): LocatedBeat[] {
   const isLesson = isBuiltIn || story.length > 0;
   const draft = new StoryDraft(run.trace);
   const telling = { ...source, trace: run.trace, verdicts, isLesson, story, draft };
-  const beats = (steps ? tellSteps(run.trace, steps, verdicts) : tellRun(telling)).map(toOneLine);
+  const race = run.watch.found([]).filter((event) => event >= 0);
+  const beats = (steps ? tellSteps(run.trace, steps, verdicts, race) : tellRun(telling)).map(
+    toOneLine,
+  );
   return isBuiltIn && !isLiveId(spec.scenario) ? beats.map(disarm) : beats;
 }
 

@@ -82,8 +82,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
   const title = describeLengths(
     nameRun(verdict),
     run.trace.length,
-    short?.steps.length ?? null,
-    report?.before.steps,
+    report && short ? { report, steps: short.steps.length, seed: run.spec.seed } : null,
   );
   const hasMore = is === 'stopped' || (report?.isGivenUp === true && search.states === undefined);
   return (
@@ -114,10 +113,13 @@ function Counterexample({ run, verdict }: ExploreTarget) {
   );
 }
 
-/** @param isThorough true if only the memory limit should end the search for a shorter run */
+/**
+ * Only the run's own seed is shrunk, because another seed may violate the claim in another race.
+ * @param isThorough true if only the memory limit should end the search for a shorter run
+ */
 function toRequest(spec: RunSpec, claim: string, isThorough: boolean): SearchRequest<'shrink'> {
   const limits = { mostBytes: DEFAULT_SEARCH_BYTES, ...(isThorough && { states: MAX_STATES }) };
-  return { job: 'shrink', from: 'run', spec, claim, ...limits };
+  return { job: 'shrink', from: 'run', spec, claim, seeds: 1, ...limits };
 }
 
 /** Returns a name for the run. A run that only shows an observation is not called failing. */
@@ -142,7 +144,7 @@ function Minimality({ verdict, report, isRunning }: MinimalityProps) {
 
 function OriginalRun({ run, verdict, report }: ExploreTarget & { readonly report: Report }) {
   const marked = report.keptEvents.length > 0 ? report.keptEvents : verdict.witness;
-  const { trace, spec } = run;
+  const { trace } = run;
   const label =
     `${nameRun(verdict)}: ${formatNumber(trace.length)} ` + 'events, as ticks on their lanes.';
   return (
@@ -150,7 +152,7 @@ function OriginalRun({ run, verdict, report }: ExploreTarget & { readonly report
       <Strips trace={trace} marked={marked} label={label} />
       <figcaption>
         <strong>{`${nameRun(verdict)},`}</strong>
-        {` ${formatTime(trace.ends)}. ${describeHighlights(report, spec.seed)}`}
+        {` ${formatTime(trace.ends)}. ${describeHighlights(report)}`}
       </figcaption>
     </figure>
   );

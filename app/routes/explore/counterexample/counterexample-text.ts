@@ -1,40 +1,44 @@
 /** Text for a minimal counterexample: its length, its origin and the progress of the search. */
 import { count, formatNumber } from '../../../../sim-core/base/text/format.ts';
 import type { MinimizeReport } from '../../../../sim-core/reports/search.ts';
+import { findSteps } from '../../../../sim-core/spec/steps.ts';
 
-/**
- * @param steps the steps of the counterexample, or null until there is one
- * @param before the steps of the failing run
- */
-export function describeLengths(
-  subject: string,
-  events: number,
-  steps: number | null,
-  before = Infinity,
-): string {
+interface Shrunk {
+  readonly report: Pick<MinimizeReport, 'before' | 'keptEvents' | 'isProven' | 'seed' | 'spec'>;
+  readonly steps: number;
+  /** The seed of the failing run. */
+  readonly seed: number;
+}
+
+/** @param shrunk null until there is a counterexample */
+export function describeLengths(subject: string, events: number, shrunk: Shrunk | null): string {
   const whole = `${subject} has ${formatNumber(events)} events.`;
-  if (steps === null) return `${whole} How many steps are needed?`;
-  if (steps >= before) return `${whole} None of its ${count(before, 'step')} could be removed.`;
+  if (!shrunk) return `${whole} How many steps are needed?`;
+  const { report, steps } = shrunk;
+  const before = report.before.steps;
+  const origin = describeOrigin(shrunk);
+  if (steps >= before && origin === '')
+    return `${whole} None of its ${count(before, 'step')} could be removed.`;
+  if (steps === 0 && findSteps(report.spec)?.goesOn)
+    return `${whole} It needs no fault, and every step keeps its time.`;
   if (steps === 0) return `${whole} It fails before the first step.`;
-  if (steps === 1) return `${whole} One step reproduces the result.`;
-  return `${whole} ${NUMBERS[steps - 2] ?? steps}\u00a0steps reproduce the result.`;
+  if (steps === 1) return `${whole} One step reproduces the result${origin}.`;
+  return `${whole} ${NUMBERS[steps - 2] ?? steps}\u00a0steps reproduce the result${origin}.`;
+}
+
+/** Returns '' if the counterexample is the failing run with steps removed. */
+function describeOrigin({ report, steps, seed }: Shrunk): string {
+  if (report.seed !== seed) return ` in another run, with seed ${report.seed}`;
+  const isFromSearch = report.isProven && report.keptEvents.length === 0 && steps > 0;
+  return isFromSearch ? ' in another run, which model checking found' : '';
 }
 
 /** Number words from 2. Digits right after the event count would read as one number. */
 const NUMBERS = 'Two Three Four Five Six Seven Eight Nine Ten Eleven Twelve'.split(' ');
 
-/** @param own the seed of the failing run */
-export function describeHighlights(
-  { keptEvents, seed, seedsTried }: MinimizeReport,
-  own: number,
-): string {
+export function describeHighlights({ keptEvents }: MinimizeReport): string {
   if (keptEvents.length > 0) return 'The steps that are needed are highlighted.';
-  const marked = 'The witness is highlighted.';
-  if (seed === own) return `${marked} The shorter run takes different steps.`;
-  return (
-    `${marked} Of ${seedsTried} failing seeds that were shrunk, seed ${seed} gave the shortest ` +
-    'run.'
-  );
+  return 'The witness is highlighted.';
 }
 
 export function describeMinimality({ stage, shorter }: MinimizeReport, isRunning: boolean): string {
