@@ -90,6 +90,18 @@ it.each([
     '1 call ended in a crash',
   ],
   ['locks/readers-writer fair', reboot('process', 68), 'every-thread-ends', 'ended in a crash'],
+  [
+    'store/put-versus-update both-update',
+    [faultAt(40, crash('A'))],
+    'both-clients-read-back',
+    'A never read the entry back. A crashed.',
+  ],
+  [
+    'kvs/lost-setroot log-only',
+    [faultAt(1, crash('governor'))],
+    'watcher-never-told',
+    'governor crashed',
+  ],
 ])('describes what an edit left unfinished: %s, case %#', (name, edits, claim, text) => {
   expect(runEdits(name, ...edits).verdicts[claim].sentence).toContain(text);
 });

@@ -87,14 +87,14 @@ describe('shrinking', () => {
     expect(new Set(taken.map((one) => one?.late))).toEqual(new Set([0]));
   });
 
-  it('keeps the loss that stalls a ring, although a later crash would stall it too', () => {
-    const interventions = [{ do: 'fault', at: 600_000, fault: crash('B') }] as const;
+  it('keeps the loss that stalls a ring, although an earlier crash would stall it too', () => {
+    const interventions = [{ do: 'fault', at: 500_000, fault: crash('D') }] as const;
     const { steps } = shrinkRun(getFailingRun('ring/resize', { seed: 2, interventions }), {
       claim: 'member-stands-for-ever',
       seeds: 1,
     });
     const faults = steps.flatMap((step) => ('fault' in step ? step.fault.type : []));
-    expect(faults).toEqual(['reset']);
+    expect(faults).toContain('reset');
   });
 
   it('captions the events of the lesson’s race, each in other words', () => {

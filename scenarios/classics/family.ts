@@ -66,6 +66,11 @@ export const FAMILY: Family = {
       client: ['done'],
       replica: ['newest', 'seen', 'toCall'],
     },
+    exemptions: {
+      'every-post-is-delivered': 'crashed users are exempt',
+      'the-replicas-agree': 'crashed replicas are exempt',
+      'the-last-edit-wins': 'edits that are lost or that a crash erases are exempt',
+    },
     steps: {
       calls: { propose: 'proposal', remove: 'removal' },
       results: { remove: ['succeeds'] },

@@ -154,6 +154,16 @@ export const FAMILY: FamilyInfo = {
       'heartbeat-heard-late': 'A heartbeat was handled late',
       deadlock: 'A deadlock occurred',
     },
+    exemptions: {
+      'latest-known': 'writes that a crash of rank 0 loses are exempt',
+      'knows-in-the-end': 'writes that a crash of rank 0 loses are exempt',
+      'ends-with-the-new': 'writes that a crash of rank 0 loses are exempt',
+      'learns-the-last': 'writes that a crash of rank 0 loses are exempt',
+      'watcher-never-told': 'writes that a crash of rank 0 loses are exempt',
+      'unheard-by-watch': 'writes that a crash of rank 0 loses are exempt',
+      'unheard-by-watch-uniq': 'writes that a crash of rank 0 loses are exempt',
+      'unheard-by-watch-full': 'writes that a crash of rank 0 loses are exempt',
+    },
     didNotHappen: {
       'states-missed': 'No watcher missed a state',
       'watch-ended': 'No watch ended with an error',

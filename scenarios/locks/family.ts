@@ -98,6 +98,9 @@ export const FAMILY: Family = {
       'dead-owner-blocks': 'A crashed process kept the lock',
       deadlock: 'A deadlock occurred',
     },
+    exemptions: {
+      'every-thread-ends': 'threads of a restarted process are exempt',
+    },
     didNotHappen: {
       'waits-for-itself': 'No thread waited for itself',
       'others-wait-for-ever': 'No thread waited forever for the lock',

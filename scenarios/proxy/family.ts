@@ -122,6 +122,10 @@ export const FAMILY: Family = {
       'executed-twice': 'A task was executed twice',
       deadlock: 'A deadlock occurred',
     },
+    exemptions: {
+      'work-is-done': 'crashed workers are exempt',
+      'broadcast-is-missed': 'crashed workers are exempt',
+    },
     didNotHappen: {
       'waits-for-its-turn': 'No worker had to wait for another one',
       'waits-for-the-dead': 'No call waited for a dead process',

@@ -62,6 +62,10 @@ export const FAMILY: Family = {
       'heartbeat-not-sent': 'A live process was declared dead',
       'shutdown-hangs': 'A process did not stop when asked to',
     },
+    exemptions: {
+      'first-messages-missed': 'crashed subscribers are exempt',
+      'last-is-heard': 'subscribers that get no number are exempt',
+    },
     didNotHappen: {
       'first-messages-missed': 'No subscriber missed the first messages',
       'slow-reader-has-gaps': 'The slow subscriber missed no messages',

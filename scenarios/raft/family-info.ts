@@ -77,6 +77,9 @@ export const FAMILY: FamilyInfo = {
       'committed-on-both-sides': 'Both sides of the partition committed commands',
       'nothing-commits-meanwhile': 'Commits had to wait for the new server',
     },
+    exemptions: {
+      'still-answers': 'crashed clients are exempt',
+    },
     didNotHappen: {
       'split-vote': 'No vote was split',
       'committed-entry-lost': 'No committed entry was lost',

@@ -90,6 +90,10 @@ export const FAMILY: FamilyInfo = {
       'refused-in-silence': 'A client was rejected without an error',
       deadlock: 'A deadlock occurred',
     },
+    exemptions: {
+      'another-is-served': 'crashed clients are exempt',
+      'response-after-reconnect': 'crashed clients are exempt',
+    },
     didNotHappen: {
       'waits-for-ever': 'No process was left waiting',
       'late-reply-taken-for-the-new-one': 'No late reply was mistaken for a new one',

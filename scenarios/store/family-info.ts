@@ -112,6 +112,15 @@ export const FAMILY: FamilyInfo = {
       'acknowledged-put-overwritten': 'An acknowledged put was overwritten',
       'store-is-linearizable': 'The store is not linearizable',
     },
+    exemptions: {
+      'both-clients-read-back': 'clients whose call a fault interrupts are exempt',
+      'conflict-refused': 'clients whose call a fault interrupts are exempt',
+      'everybody-looks': 'clients whose call a fault interrupts are exempt',
+      'everybody-counts': 'clients whose call a fault interrupts are exempt',
+      'cas-loop-ends': 'clients whose call a fault interrupts are exempt',
+      'every-thread-adds-one': 'clients whose call a fault interrupts are exempt',
+      'every-change-arrives': 'unacknowledged changes are exempt',
+    },
     didNotHappen: {
       'silent-conflict': 'No silent conflict occurred',
       overtaken: 'No client read an older write of its own',

@@ -28,6 +28,11 @@ export interface Guide {
    */
   readonly didNotHappen?: Names;
   /**
+   * What a claim does not ask for, although its name suggests so: `interrupted clients are exempt`.
+   * A result of model checking states it in place of "always".
+   */
+  readonly exemptions?: Names;
+  /**
    * Display text of a claim whose name does not read well with spaces for hyphens: `every call is
    * executed exactly once`. For a _never_ claim, `happened` takes precedence.
    */

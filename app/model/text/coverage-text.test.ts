@@ -20,3 +20,9 @@ it.each<[string, Coverage, ClaimKind]>([
 ])('says “%s”', (text, coverage, kind) => {
   expect(describeCheckedClaim(coverage, kind)).toBe(text);
 });
+
+it('states an exemption in place of “always”', () => {
+  expect(describeCheckedClaim(exhaustive, 'eventually', 'crashed clients are exempt')).toBe(
+    'holds, but crashed clients are exempt (model-checked, 75,574 states)',
+  );
+});

@@ -6,8 +6,13 @@ import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 /**
  * Returns the text that follows a claim's name, such as "never happens (model-checked, 212
  * states)". Only an exhaustive search justifies the present tense.
+ * @param exemption a clause about what the claim does not ask for
  */
-export function describeCheckedClaim(checked: Coverage, kind: ClaimKind): string {
+export function describeCheckedClaim(
+  checked: Coverage,
+  kind: ClaimKind,
+  exemption?: string,
+): string {
   const isNever = kind === 'never';
   if (checked.on === 'depth') {
     return `${isNever ? 'not' : 'no violation'} found up to depth ${formatNumber(checked.depth)}`;
@@ -16,6 +21,7 @@ export function describeCheckedClaim(checked: Coverage, kind: ClaimKind): string
     return `${isNever ? 'never happened' : 'always held'} ${describeSample(checked.seeds)}`;
   }
   const coverage = `(model-checked, ${formatCount(checked.states, 'state')})`;
+  if (exemption) return `${isNever ? 'never happens' : 'holds'}, but ${exemption} ${coverage}`;
   return `${isNever ? 'never happens' : 'always holds'} ${coverage}`;
 }
 

@@ -216,9 +216,10 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
   }
   const { reach, states, depth, budgets } = found;
   const on = reach === 'all' ? 'all states' : 'depth';
+  const exemption = context.subject.scenario.family?.guide?.exemptions?.[claim];
   const verdict = one.canRecover
     ? describeRecovery(states)
-    : describeVerdict(kind, { on, states, depth, budgets });
+    : describeVerdict(kind, { on, states, depth, budgets }, exemption);
   const where = one.atRest ? '; checked only in terminal states' : '';
   return [
     reach === 'all' ? ink.good('✓') : ink.unsure('…'),

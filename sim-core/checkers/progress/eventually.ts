@@ -96,9 +96,12 @@ export function eachEventually(
       const history = createHistoryRecorder();
       const done = new Map<NodeId, number>();
       const timedOut = new Set<NodeId>();
+      const down = new Set<NodeId>();
       return {
-        eventKinds: HISTORY_EVENTS,
+        eventKinds: [...HISTORY_EVENTS, 'crash', 'restart'],
         see(event) {
+          if (event.kind === 'crash') down.add(event.node);
+          if (event.kind === 'restart') down.delete(event.node);
           const ended = history.see(event);
           if (ended && observer.shows(ended)) done.set(ended.node, event.index);
           if (ended?.error === 'timeout') timedOut.add(ended.node);
@@ -114,10 +117,9 @@ export function eachEventually(
           // A reply may still have arrived after its timeout.
           const ending = others.some((client) => timedOut.has(client)) ? ' in time.' : '.';
           const sentence = observer.otherwise(formatList(others)).replace(/\.$/, ending);
-          return judgeMissingEvent(sentence, run, {
-            witness,
-            subjects: others,
-          });
+          const crashed = others.filter((client) => down.has(client));
+          const cause = crashed.length > 0 ? ` ${formatList(crashed)} crashed.` : '';
+          return judgeMissingEvent(`${sentence}${cause}`, run, { witness, subjects: others });
         },
       };
     },

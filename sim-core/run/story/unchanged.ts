@@ -105,7 +105,7 @@ export function countSharedEvents(trace: Trace, unedited: Trace): number {
   return shared;
 }
 
-/** Returns the event by which every message that is in flight at this time has arrived or is lost. */
+/** Returns the last delivery or loss of the messages that are in flight at this event. */
 export function findLastArrival(trace: Trace, event: number): number {
   for (let one = trace.length - 1; one > event; one--) {
     const isArrival = trace.kind(one) === 'deliver' || trace.kind(one) === 'lose';

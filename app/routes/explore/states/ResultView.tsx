@@ -44,12 +44,12 @@ export function ResultView({
   if (!first) return null;
   const isProvisional = isRunning && (first.is === 'never' || first.is === 'not exercised');
   const [name, words] = describeClaimResult(subject, first);
+  const exemption = subject.guide?.exemptions?.[first.claim];
+  const heading = formatHeading(first, findKind(subject, first.claim), exemption);
   return (
     <div className={styles['answers']}>
       <figure>
-        <h3 data-is={first.is}>
-          {formatHeading(first, findKind(subject, first.claim)) + (isProvisional ? ', so far' : '')}
-        </h3>
+        <h3 data-is={first.is}>{heading + (isProvisional ? ', so far' : '')}</h3>
         {shape}
         <figcaption>
           <strong>{`${name}: ${words}.`}</strong> {`${getCaveat(subject, first)} ${caption}`}
@@ -109,7 +109,8 @@ function describeClaimResult(
   const kind = findKind(subject, claim);
   const happened = guide?.happened?.[claim];
   const words = guide?.claims?.[claim];
-  return [formatClaimName({ claim, kind, happened, words }), describeResult(answer, kind)];
+  const result = describeResult(answer, kind, guide?.exemptions?.[claim]);
+  return [formatClaimName({ claim, kind, happened, words }), result];
 }
 
 /** Returns the screen-reader announcement for a finished check. */

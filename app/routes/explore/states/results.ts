@@ -147,17 +147,17 @@ export function countRuns(tallies: readonly ClaimTally[]): number {
 /**
  * "Never happens (model-checked, 212 states)", "Not found up to depth 15", "Happens in 8 steps".
  */
-export function formatHeading(result: ClaimResult, kind: ClaimKind): string {
+export function formatHeading(result: ClaimResult, kind: ClaimKind, exemption?: string): string {
   if (result.is === 'observation') return 'An observation, not a safety property';
   return capitalise(
     result.is === 'never' && !result.canRecover
-      ? describeCheckedClaim(result.coverage, kind)
-      : describeResult(result, kind),
+      ? describeCheckedClaim(result.coverage, kind, exemption)
+      : describeResult(result, kind, exemption),
   );
 }
 
 /** Returns the text that follows a claim's name. A `never` claim is named after the bad event. */
-export function describeResult(result: ClaimResult, kind: ClaimKind): string {
+export function describeResult(result: ClaimResult, kind: ClaimKind, exemption?: string): string {
   if (result.is === 'observation') return describeObservation(kind);
   if (result.is === 'possible') return `happens ${result.how}`;
   if (result.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${result.how}`;
@@ -165,7 +165,8 @@ export function describeResult(result: ClaimResult, kind: ClaimKind): string {
   if (result.canRecover && result.coverage.on === 'all states')
     return describeRecovery(result.coverage.states);
   return (
-    describeCheckedClaim(result.coverage, kind) + (result.atRest ? ', at the end of a run' : '')
+    describeCheckedClaim(result.coverage, kind, exemption) +
+    (result.atRest ? ', at the end of a run' : '')
   );
 }
 

@@ -18,10 +18,13 @@ export function watcherNeverNotified(watcher: string, key: string): Claim {
     monitor() {
       let current = { value: '', event: -1 };
       let believed = '';
+      let isDown = false;
       const lost = trackLostWrites([key]);
       return {
         see(event) {
           lost.see(event);
+          if (event.node === watcher && event.kind === 'crash') isDown = true;
+          if (event.node === watcher && event.kind === 'restart') isDown = false;
           const committed = readFact(event, 'committed');
           if (committed?.key === key)
             current = { value: String(committed.value), event: event.index };
@@ -34,9 +37,10 @@ export function watcherNeverNotified(watcher: string, key: string): Claim {
           if (lost.key() !== null) return holds(describeLostWrite(key), 0);
           if (current.value === believed)
             return holds(`${watcher} knows that ${key} is ${current.value}.`, 1);
+          const subject = isDown ? `${watcher} crashed, and` : watcher;
           const sentence =
-            believed === ''
-              ? `${watcher} never learned that ${key} is ${current.value}.`
+            believed === '' || isDown
+              ? `${subject} never learned that ${key} is ${current.value}.`
               : `${watcher} believes that ${key} is ${believed}, but it is ${current.value}.`;
           return judgeMissingEvent(sentence, run, { witness: [current.event], premises: 1 });
         },

@@ -28,10 +28,13 @@ export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange
     monitor() {
       let last: { readonly value: Json; readonly event: number } | null = null;
       let written = -1;
+      let isDown = false;
       const lost = trackLostWrites([key]);
       return {
         see(event) {
           lost.see(event);
+          if (event.node === watcher && event.kind === 'crash') isDown = true;
+          if (event.node === watcher && event.kind === 'restart') isDown = false;
           const belief = readFact(event, 'believes') ?? readFact(event, 'noticed');
           if (belief === null) return;
           if (event.node === watcher) last = { value: belief.value, event: event.index };
@@ -45,7 +48,9 @@ export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange
           const { value: received, event } = last;
           if (!isOld(received, value))
             return holds(`${watcher} received ${nameError(String(received))}.`, 1, [event]);
-          const sentence = `${watcher} believes ${key} is ${String(received)}, but it is ${value}.`;
+          const sentence = isDown
+            ? `${watcher} crashed, and never learned that ${key} is ${value}.`
+            : `${watcher} believes ${key} is ${String(received)}, but it is ${value}.`;
           return judgeMissingEvent(sentence, run, {
             witness: toWitness([event, written]),
             premises: 1,

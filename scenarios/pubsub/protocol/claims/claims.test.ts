@@ -86,7 +86,7 @@ describe('a subscriber', () => {
     const two = [...publishes(1, 2, 3, 4, 5), ...gets('A', 1, 4)];
     expect(judgeEvents(claim, two).sentence).toBe('A got 2 of 5: 2, 3 and 5 are missing.');
     expect(judgeEvents(claim, [...two, crashes('A')]).sentence).toBe(
-      'A got 2 of 5: 2 and 3 are missing.',
+      'A got 2 of 5: 2 and 3 are missing, and 1 more had not reached it yet.',
     );
     const none = { outcome: 'holds', premises: 0 };
     expect(judgeEvents(claim, [...publishes(1), crashes('A')])).toMatchObject(none);

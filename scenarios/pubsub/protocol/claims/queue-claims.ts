@@ -60,7 +60,13 @@ export function hasGaps(words: ClaimInfo, reader: NodeId): Claim {
         const evidence = got.find(({ number }) => first.number < number) ?? got.at(-1);
         const witness = toWitness([first.event, ...(evidence ? [evidence.event] : [])]);
         const summary = `${reader} got ${numbers.size} of ${published.length}`;
-        return violated(`${summary}: ${describeMissing(missing)}.`, witness, published.length);
+        const later = published.length - numbers.size - missing.length;
+        const rest = later > 0 ? `, and ${later} more had not reached it yet` : '';
+        return violated(
+          `${summary}: ${describeMissing(missing)}${rest}.`,
+          witness,
+          published.length,
+        );
       },
     ),
   );

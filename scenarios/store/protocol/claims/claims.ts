@@ -318,7 +318,7 @@ export function bothClientsReadBack(clients: readonly string[]): Claim {
       },
       state: () => wrote,
       fine: () => 'Every client read the entry after its write.',
-      otherwise: (who) => `${who} never had a write answered and then read a value.`,
+      otherwise: (who) => `${who} never read the entry back.`,
     };
   });
 }
