@@ -89,7 +89,7 @@ function requestClaim(
   return {
     ...words,
     memory: createRequestMemory(forbidden),
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const requests = new RequestLedger();
       let violation: Judgement | null = null;
       return {
@@ -97,8 +97,10 @@ function requestClaim(
         outcomeEvents,
         see(event) {
           const record = requests.see(event);
-          if (!record || !onEvent || (violation && !onRepeat)) return;
-          violation = keepFirst(violation, onEvent(record, event), onRepeat);
+          if (!record || !onEvent || (violation && !onBreach)) return;
+          // Each replica of a log may repeat the same request.
+          const identity = onBreach && `${event.kind} ${record.request}`;
+          violation = keepFirst(violation, onEvent(record, event), onBreach, identity);
         },
         verdict(run) {
           const otherwise = onSuccess(requests);

@@ -32,7 +32,7 @@ export function lostUpdate(info: ClaimInfo): Claim {
   return {
     ...info,
     memory: { eventKinds: ['read', 'committed'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       /** The last read by client and key, and the last write by key. */
       const reads = new Map<string, VersionSighting>();
       const writes = new Map<string, VersionSighting>();
@@ -59,7 +59,7 @@ export function lostUpdate(info: ClaimInfo): Claim {
           if (basis.version === version - 1) return;
           const sentence = `${client} overwrote an update to ${key} without reading it.`;
           const witness = [basis.event, ...(before ? [before.event] : []), event.index];
-          violation = keepFirst(violation, violated(sentence, witness), onRepeat);
+          violation = keepFirst(violation, violated(sentence, witness), onBreach);
         },
         state: () =>
           stateUntilDecided(

@@ -5,6 +5,7 @@
 import type { Json } from '../../../sim-core/base/json.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -43,7 +44,7 @@ export function invariant<Value extends Json>(
     ...claimInfo,
     kind: 'always',
     memory: { eventKinds: ['believes', 'crash'] },
-    monitor() {
+    monitor(onBreach) {
       const variable: Record<string, Value> = {};
       const statedAt = new Map<string, number>();
       const statedBy = new Map<string, string>();
@@ -58,11 +59,12 @@ export function invariant<Value extends Json>(
         }
       };
       let violation: Judgement | null = null;
+      let isFalse = false;
       return {
         see(event) {
           if (event.kind === 'crash') erase(event.node);
           const fact = readFact(event, 'believes');
-          if (fact === null || violation !== null) return;
+          if (fact === null || (violation !== null && !onBreach)) return;
           if (fact.value === null) delete variable[fact.about];
           // The cast is safe because a model reports only one variable, the one that its invariants
           // check.
@@ -70,8 +72,12 @@ export function invariant<Value extends Json>(
           statedAt.set(fact.about, event.index);
           statedBy.set(fact.about, event.node);
           const sentence = findViolation(variable, erased);
-          if (sentence !== null)
-            violation = violated(sentence, toWitness([...erasedAt, ...statedAt.values()]));
+          // A condition that stays false is still the same violation.
+          if (sentence !== null && !isFalse) {
+            const found = violated(sentence, toWitness([...erasedAt, ...statedAt.values()]));
+            violation = keepFirst(violation, found, onBreach, event.index);
+          }
+          isFalse = sentence !== null;
         },
         state: () => (violation === null ? [{ ...variable }, [...erased]] : 'violated'),
         verdict: () =>

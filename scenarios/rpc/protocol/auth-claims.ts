@@ -1,7 +1,13 @@
 /** Claims about authentication. The monitors read operations and rejected handshakes. */
 import { count } from '../../../sim-core/base/text/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { holds, violated, type Claim } from '../../../sim-core/checkers/claims/claim.ts';
+import {
+  holds,
+  keepFirst,
+  violated,
+  type Claim,
+  type Judgement,
+} from '../../../sim-core/checkers/claims/claim.ts';
 import { serializeState, toKeySet } from '../../../sim-core/checkers/claims/monitor-state.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { getsReply, isEndedByCrash } from './claims.ts';
@@ -11,20 +17,21 @@ export function strangerIsServed(stranger: NodeId): Claim {
   return {
     ...STRANGER_IS_SERVED,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onBreach) {
       const requests: number[] = [];
-      let served: number | null = null;
+      let served: Judgement | null = null;
       return {
         see({ kind, node, why, index }) {
           if (node !== stranger) return;
           if (kind === 'begin') requests.push(index);
-          if (kind === 'end' && why === 'ok') served ??= index;
+          if (kind !== 'end' || why !== 'ok') return;
+          const witness = [...(served ? requests.slice(-1) : requests.slice(0, 1)), index];
+          served = keepFirst(served, violated(`${stranger} got a reply.`, witness), onBreach);
         },
         state: () => [requests.length > 0, served !== null],
         verdict() {
           if (requests.length === 0) return holds(`${stranger} made no request.`, 0);
-          if (served === null) return holds(`${stranger} got no reply.`, requests.length);
-          return violated(`${stranger} got a reply.`, [...requests.slice(0, 1), served]);
+          return served ?? holds(`${stranger} got no reply.`, requests.length);
         },
       };
     },

@@ -26,7 +26,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
   return {
     ...SHORT_REQUESTS_WAIT,
     memory: NEEDS_TIME,
-    monitor(onRepeat) {
+    monitor(onBreach) {
       let begun: TraceEvent | null = null;
       /**
        * For each server part, the last request that it executed for another client since this call
@@ -69,7 +69,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, [begun.index, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         verdict() {
@@ -91,7 +91,7 @@ export function replyForAnother(): Claim {
   return {
     ...REPLY_FOR_ANOTHER,
     memory: { eventKinds: ['begin', 'deliver'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const begins = new Map<string, TraceEvent>();
       const clients = new Set<NodeId>();
       let replies = 0;
@@ -108,7 +108,7 @@ export function replyForAnother(): Claim {
           replies++;
           if (begin.node === node) return;
           const sentence = `${node} got the reply to ${begin.node}’s request ${request}.`;
-          violation = keepFirst(violation, violated(sentence, [begin.index, index]), onRepeat);
+          violation = keepFirst(violation, violated(sentence, [begin.index, index]), onBreach);
         },
         state: () =>
           stateUntilDecided(violation, [projectMap(begins, ({ node }) => node), clients]),

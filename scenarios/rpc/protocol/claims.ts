@@ -5,6 +5,8 @@ import { count, formatTimes } from '../../../sim-core/base/text/format.ts';
 import { formatTime, formatRoundedTime, type Micros } from '../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
+  reportFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -176,12 +178,14 @@ export function clientGivesUp(): Claim {
   return {
     ...CLIENT_GIVES_UP,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onBreach) {
       const calls = new Calls();
       const lost: TraceEvent[] = [];
       return {
         see(event) {
-          if (calls.see(event) && event.why === 'info') lost.push(event);
+          if (!calls.see(event) || event.why !== 'info') return;
+          lost.push(event);
+          onBreach?.(violated(`${event.node} abandoned its request.`, [event.index]));
         },
         state: () => (lost.length > 0 ? 'violated' : calls.state()),
         verdict() {
@@ -241,28 +245,30 @@ export function givesUpAgain(): Claim {
   return {
     ...GIVES_UP_AGAIN,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onBreach) {
       const calls = new Calls();
       const last = new Map<NodeId, TraceEvent>();
-      let again: readonly TraceEvent[] = [];
+      let again: Judgement | null = null;
       return {
         see(event) {
           if (calls.see(event) === null) return;
           const before = last.get(event.node);
-          if (event.why === 'info' && before?.why === 'info' && again.length === 0) {
-            again = [before, event];
+          if (event.why === 'info' && before?.why === 'info') {
+            const found = violated(`${event.node} gave up twice in a row.`, [
+              before.index,
+              event.index,
+            ]);
+            again = keepFirst(again, found, onBreach);
           }
           last.set(event.node, event);
         },
         state: () =>
-          again.length > 0
+          again
             ? 'violated'
             : serializeState([calls, projectMap(last, ({ why }) => why === 'info' || undefined)]),
         verdict() {
-          const [first] = again;
-          if (!first) return holds('No client gave up twice in a row.', calls.made);
-          const witness = again.map(({ index }) => index);
-          return violated(`${first.node} gave up twice in a row.`, witness, calls.made);
+          if (again) return { ...again, premises: calls.made };
+          return holds('No client gave up twice in a row.', calls.made);
         },
       };
     },
@@ -310,7 +316,7 @@ export function threeSendsAtMost(limit = 3): Claim {
   return {
     ...THREE_SENDS_AT_MOST,
     memory: { eventKinds: ['begin', 'call'] },
-    monitor() {
+    monitor(onBreach) {
       const sends = new Map<string, number[]>();
       const clients = new Map<string, NodeId>();
       return {
@@ -323,8 +329,13 @@ export function threeSendsAtMost(limit = 3): Claim {
         state: () => serializeState([clients, projectMap(sends, ({ length }) => length)]),
         verdict() {
           const all = [...sends];
-          const [request, events = []] = all.find(([, sent]) => sent.length > limit) ?? [];
-          if (request) return violated(`${request} was sent ${events.length} times.`, events);
+          const first = reportFirst(
+            all.filter(([, sent]) => sent.length > limit),
+            onBreach,
+            ([request, sent]) => violated(`${request} was sent ${sent.length} times.`, sent),
+            ([request]) => request,
+          );
+          if (first) return first;
           const longest = Math.max(0, ...all.map(([, sent]) => sent.length));
           if (longest === 0) return holds('No request was sent.', 0);
           return holds(`No request was sent more than ${formatTimes(longest)}.`, all.length);

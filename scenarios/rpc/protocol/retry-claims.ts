@@ -48,7 +48,7 @@ export function lateReplyTaken(): Claim {
   return {
     ...LATE_REPLY_TAKEN,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       let replies = 0;
       let violation: Judgement | null = null;
@@ -64,7 +64,7 @@ export function lateReplyTaken(): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, [ended.begun, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => stateUntilDecided(violation, history),
@@ -165,7 +165,7 @@ function afterGivingUp(
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', eventKinds] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       /** For each abandoned request, the event in which its client gave up. */
       const abandoned = new Map<string, TraceEvent>();
@@ -183,7 +183,7 @@ function afterGivingUp(
           violation = keepFirst(
             violation,
             violated(`${request} ${violationText}.`, [end.index, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         state: () =>

@@ -198,6 +198,8 @@ export type Evaluation =
 
 /** Operations and marks by node, so that equal partial orders are equal data. */
 export type HistoryData = {
+  /** By node: how many of its marks a `forAllPairs` claim need not compare with each other. */
+  readonly checkedMarks?: { readonly [node: string]: number };
   readonly operations: { readonly [node: string]: readonly OperationData[] };
   readonly marks: { readonly [node: string]: readonly MarkData[] };
 };

@@ -1,4 +1,5 @@
 /** Evaluation of one claim's condition. */
+import { getOwn } from '../../base/text/fields.ts';
 import type { History } from '../api/history.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { MAX_SENTENCE_LENGTH, type ClaimSource, type Evaluation } from '../program/program.ts';
@@ -38,7 +39,7 @@ function runCondition(
   definition.reading = reading;
   guards.iterations = 0;
   try {
-    if (claim.kind === 'forAllPairs') return evaluatePairs(claim, readHistory(source), explains);
+    if (claim.kind === 'forAllPairs') return evaluatePairs(claim, source, explains);
     const result = claim.condition(...listArguments(definition, claim, reading));
     if (claim.isOutcome) return toOutcome(claim, result);
     const value = toBoolean(result);
@@ -81,10 +82,18 @@ function listArguments(
   });
 }
 
-function evaluatePairs(claim: ClaimDefinition, { marks }: History, explains: boolean): Evaluation {
+function evaluatePairs(claim: ClaimDefinition, source: ClaimSource, explains: boolean): Evaluation {
   const { condition } = claim;
+  const history = source.getHistory();
+  const { marks } = readHistory({ getHistory: () => history });
+  const { checkedMarks } = history;
+  const unchecked = checkedMarks
+    ? marks.filter(
+        (one) => (findPosition(one)?.index ?? 0) >= (getOwn(checkedMarks, one.node) ?? 0),
+      )
+    : marks;
   for (const a of marks) {
-    for (const b of marks) {
+    for (const b of !checkedMarks || unchecked.includes(a) ? marks : unchecked) {
       guards.iterations = 0;
       if (a === b || toBoolean(condition(a, b))) continue;
       const pair = [a, b].map((mark) => [mark.node, findPosition(mark)?.index ?? 0] as const);

@@ -22,7 +22,7 @@ const guardMark = createFieldGuard('A mark');
 
 const POSITIONS = new WeakMap<object, Position>();
 
-export function readHistory(source: ClaimSource): History {
+export function readHistory(source: Pick<ClaimSource, 'getHistory'>): History {
   let operations: HistoryOperation[] | undefined;
   let marks: Mark[] | undefined;
   return {

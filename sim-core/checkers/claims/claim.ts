@@ -46,9 +46,9 @@ export interface Claim {
   readonly readsHistory?: boolean;
   /**
    * Creates a monitor for one run. Its verdict reports the first violation.
-   * @param onRepeat gets each later violation, for the captions of a live run
+   * @param onBreach gets every violation, the first too, for the captions of a live run
    */
-  monitor(onRepeat?: RepeatListener): Monitor;
+  monitor(onBreach?: BreachListener): Monitor;
   /** State for model checking. If omitted, the model checker never merges two runs. */
   readonly memory?: ClaimMemory | typeof NEEDS_TIME;
   /** For a claim about states: the test that the model checker applies to each state. */
@@ -65,7 +65,11 @@ export interface Claim {
   readonly mayBeAbsent?: readonly string[];
 }
 
-export type RepeatListener = (violation: Judgement) => void;
+/**
+ * A monitor calls this from `see` or from `verdict`, and may report a violation many times.
+ * @param identity equal for reports of the same violation, such as the entry that is lost
+ */
+export type BreachListener = (violation: Judgement, identity?: string | number) => void;
 
 export interface HistoryModel {
   /** The name of a model. */
@@ -317,12 +321,31 @@ export function unknown(sentence: string, witness: readonly number[] = []): Judg
   return { outcome: 'unknown', sentence, witness, premises: 0 };
 }
 
-/** Returns the violation for the verdict, and passes a later one on. */
+/** Returns the violation for the verdict, and passes the next one on. */
 export function keepFirst(
   first: Judgement | null,
   next: Judgement | null,
-  onRepeat: RepeatListener | undefined,
+  onBreach: BreachListener | undefined,
+  identity?: string | number,
 ): Judgement | null {
-  if (first && next) onRepeat?.(next);
+  if (next) onBreach?.(next, identity);
   return first ?? next;
+}
+
+/**
+ * For a verdict that searches a record. Returns the violation of the first offender, and describes
+ * the others only if there is a listener.
+ */
+export function reportFirst<Offender>(
+  offenders: Iterable<Offender>,
+  onBreach: BreachListener | undefined,
+  describe: (offender: Offender) => Judgement,
+  identify?: (offender: Offender) => string | number,
+): Judgement | null {
+  let first: Judgement | null = null;
+  for (const offender of offenders) {
+    first = keepFirst(first, describe(offender), onBreach, identify?.(offender));
+    if (!onBreach) break;
+  }
+  return first;
 }

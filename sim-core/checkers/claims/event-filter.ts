@@ -20,7 +20,7 @@ export function withEventFilter(claim: Claim, matches: (event: TraceEvent) => bo
       ...(state ? { state } : {}),
     };
   };
-  const restricted = { ...claim, monitor: () => filtered(claim.monitor()) };
+  const restricted: Claim = { ...claim, monitor: (onBreach) => filtered(claim.monitor(onBreach)) };
   if (memory === undefined || memory === NEEDS_TIME) return restricted;
   const monitor = () => filtered(memory.monitor?.() ?? claim.monitor());
   return { ...restricted, memory: { ...memory, monitor } };

@@ -20,7 +20,7 @@ export function firstBreach(
   return {
     ...info,
     ...getObserverMemory(createObserver),
-    monitor(onRepeat) {
+    monitor(onBreach) {
       let premises = 0;
       let violation: Judgement | null = null;
       const observer = startObserver(createObserver, () => violation);
@@ -36,7 +36,7 @@ export function firstBreach(
             typeof result === 'object',
             `${info.name} should return 'fine', violated(…) or null`,
           );
-          violation = keepFirst(violation, result, onRepeat);
+          violation = keepFirst(violation, result, onBreach);
         },
         verdict() {
           if (violation) return { ...violation, premises };

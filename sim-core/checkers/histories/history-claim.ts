@@ -1,5 +1,5 @@
 /** History claims. The monitor records the operations during the run and checks them at the end. */
-import type { Claim, ClaimInfo, Judgement } from '../claims/claim.ts';
+import type { BreachListener, Claim, ClaimInfo, Judgement } from '../claims/claim.ts';
 import {
   createHistoryRecorder,
   HISTORY_EVENTS,
@@ -15,20 +15,20 @@ import type { ClaimMemory } from '../claims/memory.ts';
  */
 export function historyClaim(
   info: ClaimInfo,
-  check: (operations: readonly HistoryOperation[]) => Judgement,
+  check: (operations: readonly HistoryOperation[], onBreach?: BreachListener) => Judgement,
   memory: ClaimMemory = { eventKinds: ['begin', 'end'], isAboutTheEnd: true },
   scope: ComparisonScope = 'all',
 ): Claim {
   return {
     ...info,
     memory,
-    monitor() {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       return {
         eventKinds: HISTORY_EVENTS,
         see: (event) => void history.see(event),
         state: () => history.fullState(scope),
-        verdict: () => check(history.operations),
+        verdict: () => check(history.operations, onBreach),
       };
     },
   };

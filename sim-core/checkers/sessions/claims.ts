@@ -1,6 +1,14 @@
 /** Session guarantees as claims. Each claim checks one guarantee, or all four, for every client. */
 import { unreachable } from '../../base/assert.ts';
-import { holds, violated, type Claim, type ClaimInfo, type Monitor } from '../claims/claim.ts';
+import {
+  holds,
+  reportFirst,
+  violated,
+  type BreachListener,
+  type Claim,
+  type ClaimInfo,
+  type Monitor,
+} from '../claims/claim.ts';
 import { count } from '../../base/text/format.ts';
 import type { ClaimMemory } from '../claims/memory.ts';
 import { toWitness } from '../claims/stated.ts';
@@ -22,7 +30,7 @@ export function sessionGuarantee(
   return {
     ...info,
     memory: MEMORY,
-    monitor: () => createMonitor([guarantee], scope, MESSAGES[guarantee]),
+    monitor: (onBreach) => createMonitor([guarantee], scope, MESSAGES[guarantee], onBreach),
   };
 }
 
@@ -31,7 +39,7 @@ export function sessionGuarantees(info: ClaimInfo, scope: VersionScope = 'each k
   return {
     ...info,
     memory: MEMORY,
-    monitor: () => createMonitor(SESSION_GUARANTEES, scope, COMBINED_MESSAGES),
+    monitor: (onBreach) => createMonitor(SESSION_GUARANTEES, scope, COMBINED_MESSAGES, onBreach),
   };
 }
 
@@ -47,6 +55,7 @@ function createMonitor(
   guarantees: readonly SessionGuarantee[],
   scope: VersionScope,
   messages: SuccessMessages,
+  onBreach: BreachListener | undefined,
 ): Monitor {
   const sessions = createSessionRecorder();
   const { operations, see } = sessions;
@@ -58,9 +67,14 @@ function createMonitor(
     verdict() {
       const found = guarantees.map((guarantee) => checkSessions(operations, guarantee, scope));
       const premises = found.reduce((sum, one) => sum + one.premises, 0);
-      const violations = found.flatMap((one) => one.violations.slice(0, 1)).sort(byTime);
-      const [first] = violations;
-      if (first) return violated(describeViolation(first), buildWitness(first), premises);
+      const violations = found.flatMap((one) => one.violations).sort(byTime);
+      const first = reportFirst(
+        violations,
+        onBreach,
+        (one) => violated(describeViolation(one), buildWitness(one), premises),
+        ({ later }) => later.by.operation.begun,
+      );
+      if (first) return first;
       return holds(premises === 0 ? messages.vacuous : messages.describe(premises), premises);
     },
   };

@@ -27,7 +27,7 @@ export function deadlockFree(info: ClaimInfo, options: WaitForOptions = {}): Cla
   return {
     ...info,
     memory: { eventKinds: [...RESOURCE_EVENTS, ...CALL_EVENTS] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const graph = new WaitForGraph(options);
       let waits = 0;
       let violation: Judgement | null = null;
@@ -36,9 +36,9 @@ export function deadlockFree(info: ClaimInfo, options: WaitForOptions = {}): Cla
           const change = graph.see(event);
           if (!change || change.type === 'gave back') return;
           if (change.type === 'waits') waits++;
-          const cycle = violation && !onRepeat ? null : graph.cycleThrough(change.by);
+          const cycle = violation && !onBreach ? null : graph.cycleThrough(change.by);
           const found = cycle && violated(describeCycle(cycle), buildWitness(cycle));
-          violation = keepFirst(violation, found, onRepeat);
+          violation = keepFirst(violation, found, onBreach, found?.witness.join());
         },
         state: () => stateUntilDecided(violation, graph),
         verdict() {

@@ -29,7 +29,7 @@ export function mutualExclusion(info: ClaimInfo, action = 'A resource was acquir
   return {
     ...info,
     memory: { eventKinds: RESOURCE_EVENTS },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const graph = new WaitForGraph({ onCrash: 'freed' });
       let acquisitions = 0;
       let violation: Judgement | null = null;
@@ -48,7 +48,7 @@ export function mutualExclusion(info: ClaimInfo, action = 'A resource was acquir
           violation = keepFirst(
             violation,
             violated(sentence, [other.event, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => stateUntilDecided(violation, graph),

@@ -7,8 +7,10 @@ import type { Json } from '../../base/json.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import {
   holds,
+  keepFirst,
   unknown,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
   type Judgement,
@@ -41,7 +43,8 @@ export function starvationFree(
   return {
     ...info,
     memory: { eventKinds: RESOURCE_EVENTS },
-    monitor: () => new StarvationMonitor(maxOvertakes, new WaitForGraph(options), of),
+    monitor: (onBreach) =>
+      new StarvationMonitor(maxOvertakes, new WaitForGraph(options), of, onBreach),
   };
 }
 
@@ -59,19 +62,21 @@ class StarvationMonitor implements Monitor {
     private readonly maxOvertakes: number,
     private readonly graph: WaitForGraph,
     private readonly of: ResourceRequest['mode'] | undefined,
+    private readonly onBreach: BreachListener | undefined,
   ) {}
 
   see(event: TraceEvent): void {
     const change = this.graph.see(event);
     const wants = readFact(event, 'wants');
     if (wants && change?.type === 'waits' && this.isChecked(wants)) this.requests++;
-    if (change?.type !== 'gave back' || this.violation) return;
+    if (change?.type !== 'gave back' || (this.violation && !this.onBreach)) return;
     for (const request of this.graph.waitersOf(change.hold.resource)) {
       if (!this.isChecked(request) || !overtakes(change.hold, request)) continue;
       const before = [...(this.overtakers.get(request) ?? []), change.hold];
       this.overtakers.set(request, before);
-      if (before.length > this.maxOvertakes)
-        this.violation ??= reportStarvation(request, before, '');
+      if (before.length !== this.maxOvertakes + 1) continue;
+      const found = reportStarvation(request, before, '');
+      this.violation = keepFirst(this.violation, found, this.onBreach, request.event);
     }
   }
 

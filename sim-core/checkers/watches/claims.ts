@@ -1,5 +1,5 @@
 /** Watch guarantees as claims. Each claim checks all watchers of a run against one guarantee. */
-import { holds, violated, type Claim, type ClaimInfo } from '../claims/claim.ts';
+import { holds, reportFirst, violated, type Claim, type ClaimInfo } from '../claims/claim.ts';
 import { count } from '../../base/text/format.ts';
 import type { ClaimMemory } from '../claims/memory.ts';
 import type { WatchGuarantee } from './violation.ts';
@@ -11,15 +11,20 @@ export function watchGuarantee(info: ClaimInfo, guarantee: WatchGuarantee): Clai
   return {
     ...info,
     memory: FINAL_GUARANTEES.includes(guarantee) ? MEMORY : { ...MEMORY, isAboutTheEnd: true },
-    monitor() {
+    monitor(onBreach) {
       const { record, see } = createWatchRecorder();
       return {
         see,
         state: () => serializeRecord(record),
         verdict() {
-          const [first] = checkWatches(record, [guarantee]);
           const premises = countPremises(record, guarantee);
-          if (first) return violated(first.sentence, first.witness, Math.max(1, premises));
+          const first = reportFirst(
+            checkWatches(record, [guarantee]),
+            onBreach,
+            ({ sentence, witness }) => violated(sentence, witness, Math.max(1, premises)),
+            ({ event }) => event,
+          );
+          if (first) return first;
           if (premises === 0) return holds('No watcher received an event that this applies to.', 0);
           return holds(`${count(premises, noun)}${suffix}.`, premises);
         },

@@ -1,6 +1,7 @@
 /** Claims that are judged while their run goes on. */
 import {
   createMonitors,
+  type BreachListener,
   type Claim,
   type Judgement,
   type RunEnd,
@@ -27,21 +28,24 @@ export interface PolledClaim {
 export function pollClaim(claim: Claim, findsRepeats: boolean): PolledClaim {
   const { name, kind, memory, historyModel } = claim;
   const isEarly = canFailEarly(claim);
-  const repeats: Judgement[] = [];
-  const onRepeat = findsRepeats && isEarly ? (one: Judgement) => void repeats.push(one) : undefined;
-  const monitors = createMonitors([{ ...claim, monitor: () => claim.monitor(onRepeat) }]);
-  const history = onRepeat && historyModel ? new RepairedHistory(claim) : null;
+  const reported = new DistinctViolations();
+  const onBreach = findsRepeats && isEarly ? reported.add : undefined;
+  const monitors = createMonitors([{ ...claim, monitor: () => claim.monitor(onBreach) }]);
+  const history = onBreach && historyModel ? new RepairedHistory(claim) : null;
   const isSelective = typeof memory === 'object' && !monitors.recorder.changed;
   let known: readonly Verdict[] | null = null;
   // Only a result can make a history invalid.
   let hasNewResult = false;
   const event: Recorder['event'] = (one) => {
+    reported.event = one;
     monitors.see(one);
+    reported.event = null;
     history?.see(one);
     hasNewResult ||= one.kind === 'end';
     if (known && (!isSelective || isObserved(memory, one))) known = null;
   };
   const judge = (run: RunEnd) => (known ??= markPending(monitors.verdicts(run), [claim]));
+  const toVerdict = (one: Judgement): Verdict => ({ ...one, claim: name, kind });
   let isViolated = false;
   return {
     recorder: { ...monitors.recorder, event },
@@ -53,13 +57,50 @@ export function pollClaim(claim: Claim, findsRepeats: boolean): PolledClaim {
     listBreaches(run) {
       if (!isEarly || (historyModel && !hasNewResult)) return [];
       hasNewResult = false;
-      const found = isViolated ? (history?.judge(run) ?? []) : judge(run);
-      const breaches = found.filter(({ outcome }) => outcome === 'violated');
-      isViolated ||= breaches.length > 0;
-      if (breaches.length > 0) history?.repair();
-      return [...breaches, ...repeats.splice(0).map((one) => ({ ...one, claim: name, kind }))];
+      if (isViolated && !history) {
+        // Some monitors find their violations only while they judge.
+        if (onBreach) judge(run);
+        return reported.take().map(toVerdict);
+      }
+      const found = isViolated && history ? history.judge(run) : judge(run);
+      const breach = found.find(({ outcome }) => outcome === 'violated');
+      if (!breach) return [];
+      isViolated = true;
+      history?.repair();
+      return [breach, ...reported.take(breach).map(toVerdict)];
     },
   };
+}
+
+/** The violations that a monitor reports, each once. */
+class DistinctViolations {
+  /** The event that the monitor is reading. It counts as one violation at most. */
+  event: TraceEvent | null = null;
+  private lastCounted: TraceEvent | null = null;
+  private readonly identities = new Set<string | number>();
+  private readonly untold: Judgement[] = [];
+
+  readonly add: BreachListener = (violation, identity = this.identify(violation)) => {
+    if (this.identities.has(identity)) return;
+    this.identities.add(identity);
+    if (this.event && this.event === this.lastCounted) return;
+    this.lastCounted = this.event;
+    this.untold.push(violation);
+  };
+
+  /** @param told the verdict, which is one of the violations and may have other words */
+  take(told?: Judgement): Judgement[] {
+    const all = this.untold.splice(0);
+    if (!told) return all;
+    const place = all.findIndex(({ witness }) => witness.join() === told.witness.join());
+    return all.toSpliced(Math.max(place, 0), 1);
+  }
+
+  /** Each wrong result counts. Otherwise the same words with the same cause only restate it. */
+  private identify({ sentence, witness }: Judgement): string {
+    const isResult = this.event === null || this.event.kind === 'end';
+    return isResult ? witness.join() : `${witness[0]} ${sentence}`;
+  }
 }
 
 /** Each repair leaves calls open, which make the search slower. */

@@ -6,7 +6,13 @@
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { getFields } from '../../../../sim-core/base/text/fields.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  holds,
+  reportFirst,
+  violated,
+  type BreachListener,
+  type Claim,
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import { firstBreach } from '../../../../sim-core/checkers/claims/first-breach.ts';
 import { createHistoryRecorder } from '../../../../sim-core/checkers/histories/history.ts';
 import { serializeState, projectMap } from '../../../../sim-core/checkers/claims/monitor-state.ts';
@@ -162,8 +168,8 @@ export function consoleContract(): Claim[] {
   const used = contract().filter(({ name }) => name !== WAIT_VERSION_NEVER_EARLY.name);
   return used.map((claim) => {
     if (claim.name !== EACH_COMMIT_ANSWERED_ONCE.name) return claim;
-    const monitor = () => {
-      const inner = claim.monitor();
+    const monitor = (onBreach?: BreachListener) => {
+      const inner = claim.monitor(onBreach);
       const see = (event: TraceEvent) => {
         inner.see(event);
         const isReset = event.kind === 'end' && getFields(event.data)['error'] === 'ECONNRESET';
@@ -179,7 +185,7 @@ function eachCommitAnsweredOnce(): Claim {
   return {
     ...EACH_COMMIT_ANSWERED_ONCE,
     memory: { eventKinds: ['begin', 'send', 'duplicate', 'committed', 'crash', 'linkDown'] },
-    monitor() {
+    monitor(onBreach) {
       const requests = new RequestLedger();
       const committedRequests = new Set<string>();
       const cutOff = new Map<NodeId, number>();
@@ -210,9 +216,14 @@ function eachCommitAnsweredOnce(): Claim {
         verdict(run) {
           const commits = requests.all.filter(isCommit);
           const premises = commits.length;
-          const duplicated = commits.find((commit) => findResponses(commit).length > 1);
-          if (duplicated)
-            return violated(describeResponses(duplicated), getWitness(duplicated), premises);
+          const duplicated = commits.filter((commit) => findResponses(commit).length > 1);
+          const first = reportFirst(
+            duplicated,
+            onBreach,
+            (one) => violated(describeResponses(one), getWitness(one), premises),
+            ({ request }) => request,
+          );
+          if (first) return first;
           const pending = commits.find(
             (entry) => findResponses(entry).length === 0 && isWaiting(entry),
           );

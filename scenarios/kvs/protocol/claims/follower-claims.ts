@@ -6,7 +6,9 @@ import { count } from '../../../../sim-core/base/text/format.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import {
   holds,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
 } from '../../../../sim-core/checkers/claims/claim.ts';
@@ -19,6 +21,7 @@ import {
   createSessionRecorder,
   SESSION_EVENTS,
   type SessionOperation,
+  type VersionStamp,
 } from '../../../../sim-core/checkers/sessions/record.ts';
 import { readFact, toWitness } from '../../../../sim-core/checkers/claims/stated.ts';
 import {
@@ -43,7 +46,7 @@ function noStaleReads(info: ClaimInfo, counts = (_operation: SessionOperation) =
   return {
     ...info,
     memory: { eventKinds: SESSION_EVENTS },
-    monitor() {
+    monitor(onBreach) {
       const { operations, see, state } = createSessionRecorder();
       const values = new Map<string, Json>();
       return {
@@ -54,7 +57,7 @@ function noStaleReads(info: ClaimInfo, counts = (_operation: SessionOperation) =
             values.set(`${committed.key} ${committed.version}`, committed.value ?? null);
         },
         state: () => serializeState([state(), findPredecessors(operations), values]),
-        verdict: () => judge(operations.filter(counts), values),
+        verdict: () => judge(operations.filter(counts), values, onBreach),
       };
     },
   };
@@ -76,18 +79,32 @@ function findPredecessors(operations: readonly SessionOperation[]): MonitorState
 function judge(
   operations: readonly SessionOperation[],
   values: ReadonlyMap<string, Json>,
+  onBreach: BreachListener | undefined,
 ): Judgement {
   const pairs = operations.flatMap((later) =>
     operations.filter((earlier) => isAcknowledgedBefore(earlier, later)).flatMap(pairWith(later)),
   );
   const premises = pairs.length;
-  const stale = pairs.find(
+  const stale = pairs.filter(
     ({ key, read, wrote }) =>
       read.version < wrote.version &&
       values.get(`${key} ${read.version}`) !== values.get(`${key} ${wrote.version}`),
   );
-  if (!stale) return holds(`${count(premises, 'lookup')} after a commit, none stale.`, premises);
-  const { earlier, later, read, wrote, key } = stale;
+  const describe = (pair: Lookup) => reportStale(pair, premises);
+  const first = reportFirst(stale, onBreach, describe, ({ later }) => later.operation.begun);
+  return first ?? holds(`${count(premises, 'lookup')} after a commit, none stale.`, premises);
+}
+
+/** A read of a key, and an earlier write of that key. */
+interface Lookup {
+  readonly key: string;
+  readonly earlier: SessionOperation;
+  readonly later: SessionOperation;
+  readonly read: VersionStamp;
+  readonly wrote: VersionStamp;
+}
+
+function reportStale({ earlier, later, read, wrote, key }: Lookup, premises: number): Judgement {
   const reader = later.operation.node;
   const writer = earlier.operation.node;
   const sentence =

@@ -48,7 +48,7 @@ export function notifiedWithoutValue(): Claim {
   return {
     ...NOTIFIED_WITHOUT_VALUE,
     memory: NEEDS_TIME,
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const notified = new Map<NodeId, { readonly at: number; readonly event: number }>();
       let beliefCount = 0;
       let violation: Judgement | null = null;
@@ -61,7 +61,7 @@ export function notifiedWithoutValue(): Claim {
           const before = notified.get(node);
           if (!before || before.at === at) return;
           const sentence = `${node} was notified of a change, but had to fetch the new value.`;
-          violation = keepFirst(violation, violated(sentence, [before.event, index]), onRepeat);
+          violation = keepFirst(violation, violated(sentence, [before.event, index]), onBreach);
         },
         verdict: () =>
           violation ??

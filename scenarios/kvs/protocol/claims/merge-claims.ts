@@ -4,7 +4,10 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
   type Judgement,
@@ -23,31 +26,32 @@ import {
 import { nameError } from '../../../../sim-core/trace/words/errors.ts';
 
 export function numberGivenTwice(): Claim {
-  return onCommits(NUMBER_GIVEN_TWICE, (commits) => {
+  return onCommits(NUMBER_GIVEN_TWICE, (commits, onBreach) => {
+    let first: Judgement | null = null;
     const given = new Map<Json, HistoryOperation>();
     for (const commit of commits.filter(({ outcome }) => outcome === 'ok')) {
       const number = (commit.value as { readonly rootseq: number }).rootseq;
       const other = given.get(number);
       if (other) {
         const sentence = `${other.node} and ${commit.node} both got version ${number}.`;
-        return violated(sentence, [other.ended, commit.ended], commits.length);
-      }
-      given.set(number, commit);
+        const found = violated(sentence, [other.ended, commit.ended], commits.length);
+        first = keepFirst(first, found, onBreach);
+      } else given.set(number, commit);
     }
-    return holds(`${count(given.size, 'version')} returned, each once.`, given.size);
+    return first ?? holds(`${count(given.size, 'version')} returned, each once.`, given.size);
   });
 }
 
 /** @param bad the client whose commit is invalid */
 export function validCommitRejected(bad: NodeId): Claim {
-  return onCommits(VALID_COMMIT_REJECTED, (commits) => {
+  return onCommits(VALID_COMMIT_REJECTED, (commits, onBreach) => {
     const good = commits.filter(({ node }) => node !== bad);
-    const rejected = good.find(({ outcome }) => outcome === 'fail');
-    if (!rejected)
-      return holds(`${count(good.length, 'valid commit')}, none rejected.`, good.length);
-    const { node, error, begun, ended } = rejected;
-    const sentence = `${node} got ${nameError(error)} for a valid commit.`;
-    return violated(sentence, [begun, ended], good.length);
+    const rejected = good.filter(({ outcome }) => outcome === 'fail');
+    const first = reportFirst(rejected, onBreach, ({ node, error, begun, ended }) => {
+      const sentence = `${node} got ${nameError(error)} for a valid commit.`;
+      return violated(sentence, [begun, ended], good.length);
+    });
+    return first ?? holds(`${count(good.length, 'valid commit')}, none rejected.`, good.length);
   });
 }
 
@@ -66,12 +70,12 @@ export function badCommitRejected(bad: NodeId): Claim {
 /** Creates a claim over all commits, in the order in which they ended. */
 function onCommits(
   info: ClaimInfo,
-  verdict: (commits: readonly HistoryOperation[]) => Judgement,
+  verdict: (commits: readonly HistoryOperation[], onBreach?: BreachListener) => Judgement,
 ): Claim {
   return {
     ...info,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       const commits: HistoryOperation[] = [];
       return {
@@ -84,7 +88,7 @@ function onCommits(
             history,
             countValues(commits.map(({ node, outcome, value }) => [node, outcome, value])),
           ]),
-        verdict: () => verdict(commits),
+        verdict: () => verdict(commits, onBreach),
       };
     },
   };

@@ -7,6 +7,7 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import { count, formatAlternatives } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -160,7 +161,7 @@ export function watchEnded(): Claim {
   return {
     ...WATCH_ENDED,
     memory: { eventKinds: ['watches', 'noticed'] },
-    monitor() {
+    monitor(onBreach) {
       let watches = 0;
       let ended: Judgement | null = null;
       return {
@@ -170,7 +171,8 @@ export function watchEnded(): Claim {
           if (!noticed?.about.startsWith(WATCH_OF)) return;
           const error = nameError(String(noticed.value));
           const sentence = `${event.node}'s ${noticed.about} ended with ${error}.`;
-          ended ??= violated(sentence, [event.index]);
+          const found = violated(sentence, [event.index]);
+          ended = keepFirst(ended, found, onBreach);
         },
         state: () => stateUntilDecided(ended, null),
         verdict: () =>

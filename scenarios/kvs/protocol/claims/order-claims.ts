@@ -46,7 +46,7 @@ export function olderAfterNewer({ key, looker, values }: PolledKey): Claim {
   return {
     ...OLDER_AFTER_NEWER,
     memory: { eventKinds: ['read', 'end', 'believes', 'crash'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const versions = new Map<string, number>();
       let last: VersionedObservation | null = null;
       /** The request of the last blocking call. An asynchronous lookup's belief names its own. */
@@ -75,7 +75,7 @@ export function olderAfterNewer({ key, looker, values }: PolledKey): Claim {
             violation = keepFirst(
               violation,
               violated(sentence, [last.event, next.event], beliefs),
-              onRepeat,
+              onBreach,
             );
           }
           last = next;

@@ -2,7 +2,10 @@
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import {
   holds,
+  keepFirst,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
   type Monitor,
@@ -46,11 +49,15 @@ export function othersAreCutOff(outage: Outage): Claim {
       eventKinds: ['crash', 'restart', 'linkDown'],
       monitor: () => cutOffMonitor(outage, trackFailures(outage.tree, 'who is down')),
     },
-    monitor: () => cutOffMonitor(outage, trackFailures(outage.tree)),
+    monitor: (onBreach) => cutOffMonitor(outage, trackFailures(outage.tree), onBreach),
   };
 }
 
-function cutOffMonitor({ failed, clients }: Outage, failures: FailureTracker): Monitor {
+function cutOffMonitor(
+  { failed, clients }: Outage,
+  failures: FailureTracker,
+  onBreach?: BreachListener,
+): Monitor {
   const history = createHistoryRecorder();
   let hasFailed = false;
   let calls = 0;
@@ -64,8 +71,10 @@ function cutOffMonitor({ failed, clients }: Outage, failures: FailureTracker): M
       if (event.kind === 'linkDown' && clients.includes(event.node)) {
         const failure = failures.findCause(event);
         const sentence = `${failed} failed, and ${event.node} lost its broker.`;
-        if (failure?.node === failed)
-          violation ??= violated(sentence, [failure.event, event.index]);
+        if (failure?.node === failed) {
+          const found = violated(sentence, [failure.event, event.index]);
+          violation = keepFirst(violation, found, onBreach);
+        }
       }
       if (!ended || !clients.includes(ended.node) || !hasFailed) return;
       if (!CONNECTION_ERRORS.includes(ended.error)) calls++;
@@ -80,7 +89,7 @@ export function committedWithoutAck(): Claim {
   return {
     ...COMMITTED_WITHOUT_ACK,
     memory: { eventKinds: ['begin', 'end', 'committed'] },
-    monitor() {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       const committed = new Map<string, number>();
       return {
@@ -100,19 +109,25 @@ export function committedWithoutAck(): Claim {
         },
         verdict() {
           const commits = history.operations.filter(({ name }) => name === 'commit');
-          const unacknowledged = commits.find(
+          const unacknowledged = commits.filter(
             ({ error, request }) => CONNECTION_ERRORS.includes(error) && committed.has(request),
           );
-          if (!unacknowledged)
-            return holds('No commit that returned an error took effect.', commits.length);
-          const { node, key, args, error, begun, request } = unacknowledged;
-          const subject = `${node}'s write of ${formatValue(args['value'] ?? null)} to ${key}`;
-          const sentence = `${subject} was committed, but ${node} got ${nameError(error)}.`;
-          return violated(
-            sentence,
-            toWitness([begun, committed.get(request) ?? begun]),
-            commits.length,
+          const first = reportFirst(
+            unacknowledged,
+            onBreach,
+            (commit) => {
+              const { node, key, args, error, begun, request } = commit;
+              const subject = `${node}'s write of ${formatValue(args['value'] ?? null)} to ${key}`;
+              const sentence = `${subject} was committed, but ${node} got ${nameError(error)}.`;
+              return violated(
+                sentence,
+                toWitness([begun, committed.get(request) ?? begun]),
+                commits.length,
+              );
+            },
+            ({ begun }) => begun,
           );
+          return first ?? holds('No commit that returned an error took effect.', commits.length);
         },
       };
     },

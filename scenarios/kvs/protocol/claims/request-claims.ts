@@ -6,7 +6,9 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { count, formatList } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
 } from '../../../../sim-core/checkers/claims/claim.ts';
@@ -62,13 +64,13 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
 }
 
 export function servedTwice(requests: readonly WrittenRequest[]): Claim {
-  return onRequests(SERVED_TWICE, requests, (statuses) => {
+  return onRequests(SERVED_TWICE, requests, (statuses, _, onBreach) => {
     const served = statuses.filter(({ servedAt }) => servedAt.length > 0).length;
-    const duplicated = statuses.find(({ servedAt }) => servedAt.length > 1);
-    if (!duplicated) return holds(`${count(served, 'request')} served, none twice.`, served);
-    const { client, servedAt } = duplicated;
-    const times = count(servedAt.length, 'time');
-    return violated(`${client}’s request was served ${times}.`, servedAt);
+    const duplicated = statuses.filter(({ servedAt }) => servedAt.length > 1);
+    const describe = ({ client, servedAt }: RequestStatus) =>
+      violated(`${client}’s request was served ${count(servedAt.length, 'time')}.`, servedAt);
+    const first = reportFirst(duplicated, onBreach, describe, ({ client }) => client);
+    return first ?? holds(`${count(served, 'request')} served, none twice.`, served);
   });
 }
 
@@ -84,12 +86,16 @@ interface RequestStatus {
 function onRequests(
   info: ClaimInfo,
   requests: readonly WrittenRequest[],
-  verdict: (statuses: readonly RequestStatus[], run: RunEnd) => Judgement,
+  verdict: (
+    statuses: readonly RequestStatus[],
+    run: RunEnd,
+    onBreach?: BreachListener,
+  ) => Judgement,
 ): Claim {
   return {
     ...info,
     memory: { eventKinds: ['begin', ...POINT_FACTS] },
-    monitor() {
+    monitor(onBreach) {
       const { operations, see } = createHistoryRecorder();
       const responses = new Map<string, readonly number[]>();
       // A client writes its request again if its first attempt gets no ack.
@@ -116,7 +122,7 @@ function onRequests(
             requests.map((request) => Math.min(getStatus(request).servedAt.length, 2)),
           ]);
         },
-        verdict: (run) => verdict(requests.map(getStatus), run),
+        verdict: (run) => verdict(requests.map(getStatus), run, onBreach),
       };
     },
   };

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { formatList, count, formatTimes } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type ClaimInfo,
@@ -25,7 +26,7 @@ function checkEachCall(words: ClaimInfo, findProblem: (call: HandlerCall) => str
   return {
     ...words,
     memory: { eventKinds: ['begin'] },
-    monitor() {
+    monitor(onBreach) {
       let calls = 0;
       let broken: Judgement | null = null;
       return {
@@ -33,8 +34,9 @@ function checkEachCall(words: ClaimInfo, findProblem: (call: HandlerCall) => str
           const call = getHandlerCall(event);
           if (!call) return;
           calls++;
-          const problem = broken ? null : findProblem(call);
-          if (problem !== null) broken = violated(problem, [call.event]);
+          const problem = findProblem(call);
+          if (problem !== null)
+            broken = keepFirst(broken, violated(problem, [call.event]), onBreach);
         },
         state: () => stateUntilDecided(broken, null),
         verdict() {

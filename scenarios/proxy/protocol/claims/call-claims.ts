@@ -4,8 +4,10 @@ import { formatList, count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
   unknown,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
   type Judgement,
@@ -44,13 +46,13 @@ export interface FinalCalls {
 /** @param extraState extra state that `judge` depends on: values, or an order between nodes */
 export function checkCalls(
   claim: ClaimInfo,
-  judge: (outcome: FinalCalls) => Judgement,
+  judge: (outcome: FinalCalls, onBreach?: BreachListener) => Judgement,
   extraState: (calls: CallLog) => MonitorState = () => null,
 ): Claim {
   return {
     ...claim,
     memory: { eventKinds: ['begin', 'end', ...DEAD_PEER_EVENTS, 'awaits', 'resumes'] },
-    monitor() {
+    monitor(onBreach) {
       const calls = new CallLog();
       const peers = new DeadPeers();
       const awaited = new Map<string, { readonly by: NodeId; readonly of: NodeId }>();
@@ -68,7 +70,7 @@ export function checkCalls(
           if (resumes) awaited.delete(resumes.request);
         },
         state: () => serializeState([calls, peers, awaited, extraState(calls)]),
-        verdict: (run) => judge({ calls, run, dead: peers.down, peers, awaited }),
+        verdict: (run) => judge({ calls, run, dead: peers.down, peers, awaited }, onBreach),
       };
     },
   };
@@ -147,7 +149,7 @@ export function checkEachEvent(
     ...(typeof memory === 'object'
       ? { memory: { eventKinds: ['begin', ...memory.eventKinds] } }
       : {}),
-    monitor() {
+    monitor(onBreach) {
       let begun = 0;
       let found: Judgement | null = null;
       const observer = startObserver(createObserver, () => found);
@@ -155,7 +157,7 @@ export function checkEachEvent(
         ...observer,
         see(event) {
           if (event.kind === 'begin') begun++;
-          found ??= observer.see(event);
+          found = keepFirst(found, observer.see(event), onBreach);
         },
         verdict: () =>
           found ? { ...found, premises: Math.max(1, begun) } : holds(holdsText, begun),

@@ -6,7 +6,9 @@ import { formatList, count, formatEach } from '../../../../sim-core/base/text/fo
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import {
   holds,
+  keepFirst,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
   type Judgement,
@@ -179,14 +181,21 @@ export function taskLost(tasks: readonly string[]): Claim {
 }
 
 export function executedTwice(tasks: readonly string[]): Claim {
-  return checkCalls(words.EXECUTED_TWICE, ({ calls }) => {
+  return checkCalls(words.EXECUTED_TWICE, ({ calls }, onBreach) => {
+    let broken: Judgement | null = null;
     for (const task of tasks) {
       const [first, second] = findWork(calls, task).filter(({ outcome }) => outcome === 'ok');
       if (!first || !second) continue;
       const by =
         first.node === second.node ? `${first.node}, twice` : `${first.node} and ${second.node}`;
-      return violated(`${task} was done by ${by}.`, [first.ended, second.ended], tasks.length);
+      const found = violated(
+        `${task} was done by ${by}.`,
+        [first.ended, second.ended],
+        tasks.length,
+      );
+      broken = keepFirst(broken, found, onBreach);
     }
+    if (broken) return broken;
     const done = tasks.filter((task) => findWork(calls, task).length > 0).length;
     return holds(done === 0 ? 'No task was done.' : 'No task was done twice.', done);
   });
@@ -196,7 +205,8 @@ export function executedTwice(tasks: readonly string[]): Claim {
 export function outOfOrder(tasks: readonly string[]): Claim {
   const getStartOrder = ({ all }: CallLog) =>
     all.flatMap(({ name, key }) => (name === 'work' ? [key] : []));
-  const judge = ({ calls }: FinalCalls) => {
+  const judge = ({ calls }: FinalCalls, onBreach?: BreachListener) => {
+    let broken: Judgement | null = null;
     const begun = tasks.flatMap((task) => findWork(calls, task).slice(0, 1));
     for (const [index, next] of begun.entries()) {
       const before = begun
@@ -204,8 +214,10 @@ export function outOfOrder(tasks: readonly string[]): Claim {
         .find((one) => one.begun > next.begun && !isSentLater(one, next));
       if (!before) continue;
       const sentence = `The worker started ${next.key} before the earlier ${before.key}.`;
-      return violated(sentence, [next.begun, before.begun], begun.length);
+      const found = violated(sentence, [next.begun, before.begun], begun.length);
+      broken = keepFirst(broken, found, onBreach, next.begun);
     }
+    if (broken) return broken;
     const holdsText = 'The tasks started in the order they were sent.';
     return holds(begun.length === 0 ? 'No task was started.' : holdsText, begun.length);
   };

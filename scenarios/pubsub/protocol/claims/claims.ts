@@ -6,7 +6,9 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { formatList, count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
   type Judgement,
@@ -22,7 +24,7 @@ import {
   PUBLISHING_BEGINS,
 } from './claim-words.ts';
 import {
-  findFirstGap,
+  listGaps,
   listDistinct,
   recordDeliveries,
   formatRange,
@@ -56,14 +58,14 @@ export function firstMessagesMissed(subscribers: readonly NodeId[]): Claim {
 }
 
 export function nothingLeftOut(subscribers: readonly NodeId[]): Claim {
-  return createDeliveryClaim(NOTHING_LEFT_OUT, subscribers, ({ received }) => {
+  return createDeliveryClaim(NOTHING_LEFT_OUT, subscribers, ({ received }, _, onBreach) => {
     const got = [...received.values()].flat().length;
     if (got === 0) return holds('No number was received.', 0);
-    for (const [name, all] of received) {
-      const gap = findFirstGap(all);
-      if (gap) return reportGap(name, gap, got);
-    }
-    return holds(`${count(got, 'number')} received, with no gaps.`, got);
+    const gaps = [...received].flatMap(([name, all]) =>
+      listGaps(all).map((gap) => ({ name, gap })),
+    );
+    const first = reportFirst(gaps, onBreach, ({ name, gap }) => reportGap(name, gap, got));
+    return first ?? holds(`${count(got, 'number')} received, with no gaps.`, got);
   });
 }
 
@@ -139,15 +141,19 @@ function reportGap(
 export function createDeliveryClaim(
   words: ClaimInfo,
   subscribers: readonly NodeId[],
-  verdict: (record: DeliveryRecord, run: RunEnd) => Judgement,
+  verdict: (record: DeliveryRecord, run: RunEnd, onBreach?: BreachListener) => Judgement,
 ): Claim {
   return {
     ...words,
     coordinator: 'P',
     memory: { eventKinds: ['begin', 'end', 'crash', 'dropped'] },
-    monitor() {
+    monitor(onBreach) {
       const record = recordDeliveries(subscribers);
-      return { see: record.see, state: record.state, verdict: (run) => verdict(record, run) };
+      return {
+        see: record.see,
+        state: record.state,
+        verdict: (run) => verdict(record, run, onBreach),
+      };
     },
   };
 }

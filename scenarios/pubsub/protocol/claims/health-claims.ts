@@ -23,7 +23,7 @@ export function heartbeatNotSent(node: NodeId): Claim {
   return {
     ...HEARTBEAT_NOT_SENT,
     memory: NEEDS_TIME,
-    monitor(onRepeat) {
+    monitor(onBreach) {
       /** The node's pending call. */
       let call: TraceEvent | null = null;
       let isDown = false;
@@ -57,7 +57,7 @@ export function heartbeatNotSent(node: NodeId): Claim {
               ...(call ? [call.index] : []),
               event.index,
             ]),
-            onRepeat,
+            onBreach,
           );
         },
         verdict() {

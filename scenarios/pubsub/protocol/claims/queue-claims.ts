@@ -96,7 +96,7 @@ export function allWaitForTheSlowest(): Claim {
   return {
     ...ALL_WAIT_FOR_THE_SLOWEST,
     memory: { eventKinds: ['begin', 'end', 'deliver'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       let begun: TraceEvent | null = null;
       let isBlocked = false;
       let calls = 0;
@@ -113,7 +113,7 @@ export function allWaitForTheSlowest(): Claim {
           calls++;
           const words = describeWait(event, event.at - begun.at);
           if (isBlocked)
-            violation = keepFirst(violation, violated(words, [begun.index, event.index]), onRepeat);
+            violation = keepFirst(violation, violated(words, [begun.index, event.index]), onBreach);
           begun = null;
         },
         state: () => stateUntilDecided(violation, begun && [begun.node, isBlocked]),

@@ -78,18 +78,17 @@ export function recordDeliveries(subscribers: readonly NodeId[]): DeliveryRecord
   };
 }
 
-/** Finds the first number that skips ahead, with the highest number received before it. */
-export function findFirstGap(
-  received: readonly NumberEvent[],
-): readonly [NumberEvent, NumberEvent] | null {
+/** Lists each number that skips ahead, with the highest number received before it. */
+export function listGaps(received: readonly NumberEvent[]): [NumberEvent, NumberEvent][] {
+  const gaps: [NumberEvent, NumberEvent][] = [];
   let [highest] = received;
   for (const next of received) {
     // A lower number is a duplicate, or comes from a restarted publisher.
     if (!highest || next.number < highest.number) continue;
-    if (highest.number + 1 < next.number) return [highest, next];
+    if (highest.number + 1 < next.number) gaps.push([highest, next]);
     highest = next;
   }
-  return null;
+  return gaps;
 }
 
 /** Keeps each number's first occurrence. A restarted publisher starts at 1 again. */

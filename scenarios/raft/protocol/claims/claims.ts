@@ -7,7 +7,9 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import {
   holds,
+  keepFirst,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
   type Judgement,
@@ -44,7 +46,11 @@ export function safety(): readonly Claim[] {
 }
 
 export function electionSafety(words: ClaimInfo = ELECTION_SAFETY): Claim {
-  return { ...words, memory: { eventKinds: ['leads'] }, monitor: () => new ElectionSafety() };
+  return {
+    ...words,
+    memory: { eventKinds: ['leads'] },
+    monitor: (onBreach) => new ElectionSafety(onBreach),
+  };
 }
 
 class ElectionSafety implements Monitor {
@@ -54,6 +60,8 @@ class ElectionSafety implements Monitor {
   private wins = 0;
   private broken: Judgement | null = null;
 
+  constructor(private readonly onBreach?: BreachListener) {}
+
   see(event: TraceEvent): void {
     if (!isFact(event, 'leads')) return;
     this.wins++;
@@ -62,7 +70,8 @@ class ElectionSafety implements Monitor {
     if (!first) this.winners.set(term, { node: event.node, event: event.index });
     else if (first.node !== event.node) {
       const sentence = `${first.node} and ${event.node} were both elected in term ${term}.`;
-      this.broken ??= violated(sentence, [first.event, event.index]);
+      const found = violated(sentence, [first.event, event.index]);
+      this.broken = keepFirst(this.broken, found, this.onBreach);
     }
   }
 
@@ -87,7 +96,7 @@ export function leaderAppendOnly(): Claim {
   return {
     ...LEADER_APPEND_ONLY,
     memory: { eventKinds: [...LOG_FACTS, 'leads', 'resigns', 'crash'] },
-    monitor: () => new LeaderAppendOnly(),
+    monitor: (onBreach) => new LeaderAppendOnly(onBreach),
   };
 }
 
@@ -98,6 +107,8 @@ class LeaderAppendOnly implements Monitor {
   private readonly leaders = new Map<NodeId, { term: number; event: number }>();
   private appended = 0;
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (event.kind === 'crash') this.leaders.delete(event.node);
@@ -111,7 +122,8 @@ class LeaderAppendOnly implements Monitor {
     if (!lost) return;
     const edit = event.type === 'appended' ? 'overwrites' : 'deletes';
     const sentence = `${event.node} is leader in term ${leader.term} and ${edit} its entry`;
-    this.broken ??= violated(`${sentence} ${lost.index}.`, [leader.event, event.index]);
+    const found = violated(`${sentence} ${lost.index}.`, [leader.event, event.index]);
+    this.broken = keepFirst(this.broken, found, this.onBreach);
   }
 
   state(): Json {
@@ -131,7 +143,11 @@ class LeaderAppendOnly implements Monitor {
 }
 
 export function logMatching(): Claim {
-  return { ...LOG_MATCHING, memory: { eventKinds: LOG_FACTS }, monitor: () => new LogMatching() };
+  return {
+    ...LOG_MATCHING,
+    memory: { eventKinds: LOG_FACTS },
+    monitor: (onBreach) => new LogMatching(onBreach),
+  };
 }
 
 /**
@@ -146,6 +162,8 @@ class LogMatching implements Monitor {
   private compared = 0;
   private broken: Judgement | null = null;
 
+  constructor(private readonly onBreach?: BreachListener) {}
+
   see(event: TraceEvent): void {
     if (event.kind !== 'fact') return;
     this.logs.see(event);
@@ -159,7 +177,9 @@ class LogMatching implements Monitor {
       return;
     }
     this.compared++;
-    if (first.log !== log) this.broken ??= reportMismatch(event, first);
+    if (first.log === log || (this.broken && !this.onBreach)) return;
+    const found = reportMismatch(event, first);
+    this.broken = keepFirst(this.broken, found, this.onBreach, nameFork(first.log, log));
   }
 
   state(): Json {
@@ -172,6 +192,13 @@ class LogMatching implements Monitor {
     const sentence = `An entry reached another log ${times}, and the logs always matched up to it.`;
     return holds(this.compared ? sentence : 'No entry reached a second log.', this.compared);
   }
+}
+
+/** Names the first entries in which two logs of equal length differ. */
+function nameFork(one: Branch, other: Branch): string {
+  if (one.before && other.before && one.before !== other.before)
+    return nameFork(one.before, other.before);
+  return [one.text, other.text].sort().join();
 }
 
 function reportMismatch(
@@ -190,7 +217,7 @@ export function leaderCompleteness(): Claim {
   return {
     ...LEADER_COMPLETENESS,
     memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS] },
-    monitor: () => new LeaderCompleteness(),
+    monitor: (onBreach) => new LeaderCompleteness(onBreach),
   };
 }
 
@@ -213,6 +240,8 @@ class LeaderCompleteness implements Monitor {
   private readonly wins: ElectionWin[] = [];
   private compared = 0;
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
@@ -259,7 +288,9 @@ class LeaderCompleteness implements Monitor {
     const entryText = `entry ${commit.index} of term ${commit.term}, which ${applied}`;
     const leader = `${node} ${isLate ? 'was elected' : 'is leader'} in term ${term}`;
     const witness = [commit.event, event].sort((a, b) => a - b);
-    this.broken ??= violated(`${leader} without ${entryText}.`, witness);
+    const found = violated(`${leader} without ${entryText}.`, witness);
+    // The entries that one term loses are one loss, however many leaders lack them.
+    this.broken = keepFirst(this.broken, found, this.onBreach, commit.term);
   }
 }
 
@@ -271,7 +302,7 @@ export function stateMachineSafety(): Claim {
   return {
     ...STATE_MACHINE_SAFETY,
     memory: { eventKinds: ['applied'] },
-    monitor: () => new StateMachineSafety(),
+    monitor: (onBreach) => new StateMachineSafety(onBreach),
   };
 }
 
@@ -281,6 +312,8 @@ class StateMachineSafety implements Monitor {
   private readonly first = new Map<number, AppliedEntry>();
   private compared = 0;
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (!isFact(event, 'applied')) return;
@@ -296,7 +329,10 @@ class StateMachineSafety implements Monitor {
     if (first.text === text) return;
     const one = `${first.node} applied entry ${position} of term ${first.term}`;
     const sentence = `${one}, but ${node} applied ${describeEntry(event)}.`;
-    this.broken ??= violated(sentence, [first.event, event.index]);
+    const found = violated(sentence, [first.event, event.index]);
+    // Two logs that have diverged differ at each further index, and at each server.
+    const terms = [first.term, getNumber(event, 'term')].sort((a, b) => a - b);
+    this.broken = keepFirst(this.broken, found, this.onBreach, terms.join());
   }
 
   state(): Json {

@@ -4,6 +4,8 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Micros } from '../../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
+  reportFirst,
   violated,
   type Claim,
   type Judgement,
@@ -93,7 +95,7 @@ export function committedInMinority(leader: NodeId, sides?: Sides): Claim {
   return {
     ...COMMITTED_IN_MINORITY,
     memory: { eventKinds: [...PARTITION_EVENTS, 'appended', 'leads', 'applied'] },
-    monitor() {
+    monitor(onBreach) {
       const partition = new PartitionTracker(sides);
       const commands = new OwnCommands(leader);
       const accepted = new Map<string, number>();
@@ -107,7 +109,8 @@ export function committedInMinority(leader: NodeId, sides?: Sides): Claim {
           const from = accepted.get(event.text);
           if (event.type !== 'applied' || from === undefined) return;
           const sentence = `${event.node} applied ${describeEntry(event)} during the partition.`;
-          broken ??= violated(sentence, [partition.started, from, event.index], accepted.size);
+          const found = violated(sentence, [partition.started, from, event.index], accepted.size);
+          broken = keepFirst(broken, found, onBreach, event.text);
         },
         state: () => stateUntilDecided(broken, [partition, commands, toKeySet(accepted)]),
         verdict: () => broken ?? holds(describeAccepted(leader, accepted.size), accepted.size),
@@ -214,14 +217,17 @@ export function minorityClientNotAcked(client: NodeId, sides?: Sides): Claim {
   return {
     ...MINORITY_CLIENT_NOT_ACKED,
     memory: { eventKinds: CLIENT_EVENTS },
-    monitor() {
+    monitor(onBreach) {
       const tracker = new MinorityClient(client, new PartitionTracker(sides));
       return {
         see: (event) => tracker.see(event),
         state: () => tracker.state(),
         verdict() {
-          const { calls, ok } = tracker;
-          if (ok) return violated(`${client} got an ack during the partition.`, ok, calls);
+          const { calls, acks } = tracker;
+          const first = reportFirst(acks, onBreach, (ack) =>
+            violated(`${client} got an ack during the partition.`, ack, calls),
+          );
+          if (first) return first;
           const sent = `${client} sent ${count(calls, 'command')} during the partition`;
           return holds(`${sent} and got no ack while it lasted.`, calls);
         },
@@ -287,8 +293,8 @@ class MinorityClient {
   /** The time from that call to the heal. */
   waited: Micros = Infinity;
   private begunAt: Micros = 0;
-  /** Witnesses: a call with its ack, and a call with any reply. */
-  ok: readonly number[] | null = null;
+  /** Witnesses: each call with its ack, and a call with any reply. */
+  readonly acks: (readonly number[])[] = [];
   replied: readonly number[] | undefined;
   private readonly open = new Map<string, number>();
 
@@ -312,7 +318,7 @@ class MinorityClient {
     const begun = event.kind === 'end' ? this.open.get(event.request) : undefined;
     if (begun === undefined || event.why === 'info') return;
     this.replied ??= [begun, event.index];
-    if (event.why === 'ok') this.ok ??= [begun, event.index];
+    if (event.why === 'ok') this.acks.push([begun, event.index]);
   }
 
   state(): Json {
@@ -321,7 +327,7 @@ class MinorityClient {
       this.calls > 0,
       this.hasCrashed,
       this.isPaused,
-      this.ok !== null,
+      this.acks.length > 0,
       this.replied !== undefined,
       toKeySet(this.open),
     ]);
@@ -344,14 +350,14 @@ class MinorityClient {
  */
 export function appliedTwice(): Claim {
   const claim = executedAtMostOnce(APPLIED_TWICE, 'in one server’s life');
-  return { ...claim, monitor: () => bySession(claim.monitor()) };
+  return { ...claim, monitor: (onBreach) => bySession(claim.monitor(onBreach)) };
 }
 
 export function refusedByOwnLock(): Claim {
   return {
     ...REFUSED_BY_OWN_LOCK,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor() {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       /** Clients that an earlier request may have given the lock. A crash can lose a release. */
       const mayHold = new Set<NodeId>();
@@ -367,7 +373,8 @@ export function refusedByOwnLock(): Claim {
           mayHold.add(event.node);
           if (operation.outcome !== 'ok') return;
           responses++;
-          if (wasReleased && isSelfLockout(operation)) broken ??= reportLockout(operation);
+          if (wasReleased && isSelfLockout(operation))
+            broken = keepFirst(broken, reportLockout(operation), onBreach);
         },
         state: () => stateUntilDecided(broken, [history, mayHold]),
         verdict() {

@@ -3,7 +3,9 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import {
   holds,
+  keepFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
   type Monitor,
@@ -107,7 +109,7 @@ export function committedEntryOverwritten(): Claim {
   return {
     ...COMMITTED_ENTRY_OVERWRITTEN,
     memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS] },
-    monitor: () => new CommittedEntryOverwritten(),
+    monitor: (onBreach) => new CommittedEntryOverwritten(onBreach),
   };
 }
 
@@ -125,6 +127,8 @@ class CommittedEntryOverwritten implements Monitor {
   /** The log with which each term's leader was elected. */
   private readonly elected = new Map<number, Branch>();
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (event.kind !== 'fact' && event.kind !== 'crash') return;
@@ -160,7 +164,8 @@ class CommittedEntryOverwritten implements Monitor {
     if (getNumber(event, 'term') < commit.committedIn && !isLackedLater) return;
     const commitText = `${commit.node} had applied entry ${commit.index} of term ${commit.term}`;
     const sentence = `${commitText}; ${event.node} replaces it with ${describeEntry(event)}.`;
-    this.broken ??= violated(sentence, [commit.event, event.index]);
+    const found = violated(sentence, [commit.event, event.index]);
+    this.broken = keepFirst(this.broken, found, this.onBreach, commit.term);
   }
 }
 
@@ -168,7 +173,7 @@ export function committedEntryLost(): Claim {
   return {
     ...COMMITTED_ENTRY_LOST,
     memory: { eventKinds: [...LOG_FACTS, ...COMMIT_EVENTS, 'executed', 'end'] },
-    monitor: () => new CommittedEntryLost(),
+    monitor: (onBreach) => new CommittedEntryLost(onBreach),
   };
 }
 
@@ -187,6 +192,8 @@ class CommittedEntryLost implements Monitor {
   private readonly answered = new Map<string, number>();
   private compared = 0;
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (event.kind === 'end' && event.why === 'ok') this.answered.set(event.request, event.index);
@@ -230,10 +237,11 @@ class CommittedEntryLost implements Monitor {
       const sentence =
         `${event.node} is leader in term ${term} ` + `without the command ${requestText}.`;
       const [{ event: commit } = { event: ack }] = commits;
-      this.broken ??= violated(
+      const found = violated(
         sentence,
         [commit, ack, event.index].sort((a, b) => a - b),
       );
+      this.broken = keepFirst(this.broken, found, this.onBreach, request);
     }
   }
 }

@@ -3,6 +3,7 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import {
   holds,
+  keepFirst,
   violated,
   type Claim,
   type Judgement,
@@ -50,13 +51,15 @@ export function noLeader(): Claim {
   return {
     ...NO_LEADER,
     memory: { eventKinds: ['leads'] },
-    monitor() {
+    monitor(onBreach) {
       let broken: Judgement | null = null;
       const terms = new Set<number>();
       return {
         see(event) {
           if (isFact(event, 'stands')) terms.add(getNumber(event, 'term'));
-          if (isFact(event, 'leads')) broken ??= violated(describeWin(event), [event.index]);
+          if (!isFact(event, 'leads')) return;
+          const found = violated(describeWin(event), [event.index]);
+          broken = keepFirst(broken, found, onBreach);
         },
         state: () => stateUntilDecided(broken, null),
         verdict: () =>

@@ -9,7 +9,9 @@ import { count } from '../../../../sim-core/base/text/format.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
+  keepFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
   type Monitor,
@@ -27,7 +29,7 @@ export function committedOnBothSides(): Claim {
   return {
     ...COMMITTED_ON_BOTH_SIDES,
     memory: { eventKinds: ['partition', 'heal', ...LOG_FACTS, ...COMMIT_EVENTS] },
-    monitor: () => new CommittedOnBothSides(),
+    monitor: (onBreach) => new CommittedOnBothSides(onBreach),
   };
 }
 
@@ -43,6 +45,8 @@ class CommittedOnBothSides implements Monitor {
   /** Commands that were appended during a partition. */
   private readonly taken = new Set<string>();
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (event.kind === 'partition')
@@ -85,7 +89,8 @@ class CommittedOnBothSides implements Monitor {
     const one = `${first.node} committed ${describeEntry(first)}`;
     const sentence =
       `${one}, and ${event.node} committed ` + `${describeEntry(event)} on the other side.`;
-    this.broken ??= violated(sentence, [started, first.index, event.index]);
+    const found = violated(sentence, [started, first.index, event.index]);
+    this.broken = keepFirst(this.broken, found, this.onBreach, started);
   }
 }
 

@@ -3,7 +3,9 @@ import { count } from '../../../../sim-core/base/text/format.ts';
 import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
 } from '../../../../sim-core/checkers/claims/claim.ts';
@@ -33,22 +35,22 @@ function judgeAttempts(operations: readonly HistoryOperation[]): Judgement {
   return { ...judge(operations), premises: attempts.length };
 }
 
-function judge(operations: readonly HistoryOperation[]): Judgement {
+function judge(operations: readonly HistoryOperation[], onBreach?: BreachListener): Judgement {
   const writes = operations.filter(({ name }) => name === 'write');
   const reads = operations.filter(({ name, outcome }) => name === 'read' && outcome === 'ok');
   const pairs = reads.flatMap((read) => {
     const newest = findNewestWrite(read, writes);
     return newest ? [{ read, newest }] : [];
   });
-  const broken = pairs.find(({ read, newest }) => isStale(read, newest, writes));
-  if (!broken)
-    return holds(`${count(pairs.length, 'read')} after a write, none stale.`, pairs.length);
-  const { read, newest } = broken;
-  const sentence =
-    `${newest.node}’s write of ${formatValue(newest.args['value'] ?? null)} was acknowledged. ` +
-    `Then ${read.node} read ${formatValue(read.value)}.`;
-  const witness = [newest.begun, newest.ended, read.begun, read.ended];
-  return violated(sentence, witness, pairs.length);
+  const stale = pairs.filter(({ read, newest }) => isStale(read, newest, writes));
+  const first = reportFirst(stale, onBreach, ({ read, newest }) => {
+    const sentence =
+      `${newest.node}’s write of ${formatValue(newest.args['value'] ?? null)} was acknowledged. ` +
+      `Then ${read.node} read ${formatValue(read.value)}.`;
+    const witness = [newest.begun, newest.ended, read.begun, read.ended];
+    return violated(sentence, witness, pairs.length);
+  });
+  return first ?? holds(`${count(pairs.length, 'read')} after a write, none stale.`, pairs.length);
 }
 
 /** Returns the latest-starting write among those acknowledged before this read began. */

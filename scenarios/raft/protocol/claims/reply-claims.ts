@@ -3,7 +3,9 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
 import {
   holds,
+  keepFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
   type Monitor,
@@ -18,7 +20,7 @@ export function answeredForAnotherCommand(): Claim {
   return {
     ...ANSWERED_FOR_ANOTHER_COMMAND,
     memory: { eventKinds: ['appended', 'executed', 'end'] },
-    monitor: () => new AnsweredForAnotherCommand(),
+    monitor: (onBreach) => new AnsweredForAnotherCommand(onBreach),
   };
 }
 
@@ -32,6 +34,8 @@ class AnsweredForAnotherCommand implements Monitor {
   private readonly executed = new Set<string>();
   private answered = 0;
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (isFact(event, 'appended')) this.append(event);
@@ -67,6 +71,7 @@ class AnsweredForAnotherCommand implements Monitor {
     if (this.executed.has(request)) return;
     const command = `${request}, ${entry.words}`;
     const sentence = `${node} got an ack for ${command}, which no server had executed.`;
-    this.broken ??= violated(sentence, [entry.event, index]);
+    const found = violated(sentence, [entry.event, index]);
+    this.broken = keepFirst(this.broken, found, this.onBreach);
   }
 }

@@ -9,6 +9,7 @@ import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import {
   holds,
   keepFirst,
+  reportFirst,
   violated,
   type Claim,
   type Judgement,
@@ -44,8 +45,8 @@ class Jobs {
   private readonly inFlight = new Map<NodeId, TraceEvent[]>();
   /** The connection of each worker's newest socket. */
   private readonly sockets = new Map<NodeId, string>();
-  /** The first job for a socket that its worker has replaced. */
-  stranded: TraceEvent | null = null;
+  /** The jobs for a socket that its worker has replaced. */
+  readonly stranded: TraceEvent[] = [];
   given = 0;
 
   constructor(private readonly pool: Pool) {}
@@ -84,7 +85,7 @@ class Jobs {
   private removeStranded(worker: NodeId): void {
     const socket = this.sockets.get(worker) ?? '';
     for (const job of this.of(worker).filter((given) => getConnection(given) !== socket)) {
-      if (job.index < (this.stranded?.index ?? Infinity)) this.stranded = job;
+      this.stranded.push(job);
       this.settle(worker, (given) => given === job);
     }
   }
@@ -136,7 +137,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
   return {
     ...JOB_GIVEN_TO_A_BUSY_WORKER,
     memory: { eventKinds: JOB_EVENTS },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const jobs = new Jobs(pool);
       let violation: Judgement | null = null;
       return {
@@ -145,7 +146,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
           if (earlier) {
             const { peer, request, index } = event;
             const sentence = `${peer} was given ${request} while it still had ${earlier.request}.`;
-            violation = keepFirst(violation, violated(sentence, [earlier.index, index]), onRepeat);
+            violation = keepFirst(violation, violated(sentence, [earlier.index, index]), onBreach);
           }
           jobs.see(event);
         },
@@ -168,27 +169,25 @@ export function jobGivenToADeadWorker(pool: Pool): Claim {
   return {
     ...JOB_GIVEN_TO_A_DEAD_WORKER,
     memory: { eventKinds: [...JOB_EVENTS, 'dropped'] },
-    monitor() {
+    monitor(onBreach) {
       const jobs = new Jobs(pool);
-      let dropped: TraceEvent | null = null;
+      const dropped: TraceEvent[] = [];
       return {
         see(event) {
           jobs.see(event);
-          if (isDroppedJob(event)) dropped ??= event;
+          if (isDroppedJob(event)) dropped.push(event);
         },
-        state: () => (dropped || jobs.stranded ? 'violated' : jobs.state()),
+        state: () => (dropped.length + jobs.stranded.length > 0 ? 'violated' : jobs.state()),
         verdict() {
-          const [first] = [jobs.stranded, dropped]
-            .filter((job) => job !== null)
-            .sort((a, b) => a.index - b.index);
-          if (!first) {
-            const sentence = describeJobs(jobs.given, 'a live worker');
-            return holds(jobs.given === 0 ? NO_JOB : sentence, jobs.given);
-          }
-          const { request, peer, index } = first;
-          const gone = `The queue gave ${request} to a closed socket.`;
-          const replaced = `The queue gave ${request} to a socket that ${peer} has replaced.`;
-          return violated(first === dropped ? gone : replaced, [index]);
+          const lost = [...jobs.stranded, ...dropped].sort((a, b) => a.index - b.index);
+          const first = reportFirst(lost, onBreach, (job) => {
+            const { request, peer, index } = job;
+            const gone = `The queue gave ${request} to a closed socket.`;
+            const replaced = `The queue gave ${request} to a socket that ${peer} has replaced.`;
+            return violated(dropped.includes(job) ? gone : replaced, [index]);
+          });
+          const sentence = describeJobs(jobs.given, 'a live worker');
+          return first ?? holds(jobs.given === 0 ? NO_JOB : sentence, jobs.given);
         },
       };
     },

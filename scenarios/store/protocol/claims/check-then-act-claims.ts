@@ -1,5 +1,10 @@
 /** Claims about check-then-act clients, which read an entry, think, and then write it. */
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  holds,
+  reportFirst,
+  violated,
+  type Claim,
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import { withEventFilter } from '../../../../sim-core/checkers/claims/event-filter.ts';
 import { mutualExclusion } from '../../../../sim-core/checkers/waiting/mutual-exclusion.ts';
 import { count } from '../../../../sim-core/base/text/format.ts';
@@ -16,13 +21,13 @@ import { aboutLosses } from './update-claims.ts';
  * although the entry's version has changed since.
  */
 export function fooled(): Claim {
-  return aboutLosses(FOOLED, ({ losses, writes }) => {
-    const first = losses[0];
-    if (!first) return holds(`${count(writes, 'swap')}, each on the version read.`, writes);
-    const { writer, key, version, witness } = first;
-    const changed = `${writer} swapped version ${version - 1} of ${key}`;
-    const sentence = `${changed}, but had read an older version with the same value.`;
-    return violated(sentence, witness, writes);
+  return aboutLosses(FOOLED, ({ losses, writes }, onBreach) => {
+    const first = reportFirst(losses, onBreach, ({ writer, key, version, witness }) => {
+      const changed = `${writer} swapped version ${version - 1} of ${key}`;
+      const sentence = `${changed}, but had read an older version with the same value.`;
+      return violated(sentence, witness, writes);
+    });
+    return first ?? holds(`${count(writes, 'swap')}, each on the version read.`, writes);
   });
 }
 

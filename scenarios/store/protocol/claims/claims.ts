@@ -7,6 +7,7 @@ import {
   holds,
   keepFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
   type Monitor,
@@ -72,7 +73,7 @@ export function oneSuccessfulPutPerAlias(): Claim {
   return {
     ...ONE_SUCCESSFUL_PUT,
     memory: { eventKinds: ['begin', 'end', 'committed'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       const removals = new Map<string, number>();
       const lives = new Map<string, number>();
@@ -90,7 +91,7 @@ export function oneSuccessfulPutPerAlias(): Claim {
           if (put.outcome !== 'ok') return;
           const life = `${put.key} ${lives.get(put.request) ?? 0}`;
           const first = holder.get(life);
-          if (first) violation = keepFirst(violation, twoPuts(first, put, puts), onRepeat);
+          if (first) violation = keepFirst(violation, twoPuts(first, put, puts), onBreach);
           holder.set(life, put);
         },
         state: () =>
@@ -129,7 +130,7 @@ export function silentConflict(): Claim {
   return {
     ...SILENT_CONFLICT,
     memory: { eventKinds: ['begin', 'end', 'believes', 'noticed', 'crash'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const beliefs = gatherBeliefs();
       const history = createHistoryRecorder();
       const commits = new Map<string, number>();
@@ -148,7 +149,7 @@ export function silentConflict(): Claim {
           reads++;
           if (belief.value === read.value) return;
           const overwritten = commits.get(`${read.key}=${String(read.value)}`);
-          violation = keepFirst(violation, contradicted(read, belief, overwritten), onRepeat);
+          violation = keepFirst(violation, contradicted(read, belief, overwritten), onBreach);
         },
         state: () => stateUntilDecided(violation, [history, beliefs]),
         verdict: () => violation ?? holds(describeReads(reads), reads),
@@ -214,7 +215,7 @@ export function overwritesOnlyWhatItSaw(): Claim {
   return {
     ...OVERWRITES_ONLY_WHAT_IT_SAW,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       let swaps = 0;
       let violation: Judgement | null = null;
@@ -228,7 +229,7 @@ export function overwritesOnlyWhatItSaw(): Claim {
           const replaced = String(value);
           const compared = String(args['comparand']);
           const sentence = `${node} overwrote ${replaced} but had compared with ${compared}.`;
-          violation = keepFirst(violation, violated(sentence, [swap.ended]), onRepeat);
+          violation = keepFirst(violation, violated(sentence, [swap.ended]), onBreach);
         },
         state: () => stateUntilDecided(violation, history),
         verdict: () =>
@@ -247,7 +248,7 @@ export function readsTheNewest(): Claim {
   return {
     ...READS_THE_NEWEST,
     memory: { eventKinds: ['begin', 'end', 'committed', 'read'] },
-    monitor: () => new NewestMonitor(),
+    monitor: (onBreach) => new NewestMonitor(onBreach),
   };
 }
 
@@ -264,6 +265,8 @@ class NewestMonitor implements Monitor {
   private readonly floors = new Map<string, number>();
   private reads = 0;
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (isFact(event, 'committed')) this.wrote.set(event.request, getVersion(event));
@@ -298,7 +301,7 @@ class NewestMonitor implements Monitor {
     const version = this.read.get(request) ?? 0;
     if (version >= (this.floors.get(request) ?? 0)) return;
     const sentence = `${node} read ${String(value)} after a newer ${key} had been acknowledged.`;
-    this.broken ??= violated(sentence, [ended]);
+    this.broken = keepFirst(this.broken, violated(sentence, [ended]), this.onBreach);
   }
 }
 

@@ -1,6 +1,11 @@
 /** Claims and measures about clients that act on stale reads. */
 import { count } from '../../../../sim-core/base/text/format.ts';
-import { holds, violated, type Claim } from '../../../../sim-core/checkers/claims/claim.ts';
+import {
+  holds,
+  reportFirst,
+  violated,
+  type Claim,
+} from '../../../../sim-core/checkers/claims/claim.ts';
 import { eventCount, type Measure } from '../../../../sim-core/checkers/claims/measure.ts';
 import { getClient } from './authors.ts';
 import { isFact } from './claims.ts';
@@ -13,13 +18,14 @@ import { aboutLosses } from './update-claims.ts';
  * changed back to the value that the buyer read does not count.
  */
 export function actedOnAnOldPrice(): Claim {
-  return aboutLosses(ACTED_ON_AN_OLD_PRICE, ({ losses, writes }) => {
-    const first = losses.find(
+  return aboutLosses(ACTED_ON_AN_OLD_PRICE, ({ losses, writes }, onBreach) => {
+    const stale = losses.filter(
       ({ isAba, value, overwritten }) => !isAba && value !== formatSale(String(overwritten)),
     );
-    if (!first) return holds(`${count(writes, 'write')}, none at a stale price.`, writes);
-    const sentence = `The price changed after ${first.writer} read it, and before it bought.`;
-    return violated(sentence, first.witness, writes);
+    const first = reportFirst(stale, onBreach, ({ writer, witness }) =>
+      violated(`The price changed after ${writer} read it, and before it bought.`, witness, writes),
+    );
+    return first ?? holds(`${count(writes, 'write')}, none at a stale price.`, writes);
   });
 }
 

@@ -3,7 +3,9 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
+  keepFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
   type Monitor,
@@ -34,7 +36,7 @@ export function acknowledgedWriteLost(): Claim {
   return {
     ...ACKNOWLEDGED_WRITE_LOST,
     memory: { eventKinds: ['begin', 'end', 'committed', 'read'] },
-    monitor: () => new LostMonitor(),
+    monitor: (onBreach) => new LostMonitor(onBreach),
   };
 }
 
@@ -60,6 +62,8 @@ class LostMonitor implements Monitor {
   private crash = -1;
   private writes = 0;
   private broken: Judgement | null = null;
+
+  constructor(private readonly onBreach?: BreachListener) {}
 
   see(event: TraceEvent): void {
     if (event.kind === 'crash') this.noteCrash(event);
@@ -116,7 +120,8 @@ class LostMonitor implements Monitor {
     const acknowledged = `${node}'s ${name} of ${key} was acknowledged`;
     const sentence = `${acknowledged}, but a later call found ${event.node} without it.`;
     const crashed = this.crash > ended ? [this.crash] : [];
-    this.broken ??= violated(sentence, [ended, ...crashed, event.index], this.writes);
+    const loss = violated(sentence, [ended, ...crashed, event.index], this.writes);
+    this.broken = keepFirst(this.broken, loss, this.onBreach, ended);
   }
 }
 

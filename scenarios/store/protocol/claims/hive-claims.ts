@@ -236,7 +236,7 @@ export function writesDoNotWait(): Claim {
   return {
     ...WRITES_DO_NOT_WAIT,
     memory: NEEDS_TIME,
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const begun = new Map<string, TraceEvent>();
       let writes = 0;
       let violation: Judgement | null = null;
@@ -257,7 +257,7 @@ export function writesDoNotWait(): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, [start.index, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         verdict: () =>
@@ -332,7 +332,7 @@ function checkEachCall(words: ClaimInfo, { fine, none }: VerdictTexts, check: Ca
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       let calls = 0;
       let violation: Judgement | null = null;
@@ -346,7 +346,7 @@ function checkEachCall(words: ClaimInfo, { fine, none }: VerdictTexts, check: Ca
           violation = keepFirst(
             violation,
             violated(found.sentence, [...found.witness, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => stateUntilDecided(violation, history.fullState()),

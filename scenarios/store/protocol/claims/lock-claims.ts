@@ -37,7 +37,7 @@ export function removedAnothersLock(): Claim {
   return {
     ...REMOVED_ANOTHERS_LOCK,
     memory: { eventKinds: ['committed'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const authors = new Authors();
       let removals = 0;
       let violation: Judgement | null = null;
@@ -53,7 +53,7 @@ export function removedAnothersLock(): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, [removed.event, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => stateUntilDecided(violation, authors),

@@ -4,7 +4,9 @@ import { count } from '../../../../sim-core/base/text/format.ts';
 import { historyClaim } from '../../../../sim-core/checkers/histories/history-claim.ts';
 import {
   holds,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type Judgement,
 } from '../../../../sim-core/checkers/claims/claim.ts';
@@ -35,17 +37,22 @@ export function programOrder(): Claim {
   );
 }
 
-function inProgramOrder(operations: readonly HistoryOperation[]): Judgement {
-  let calls = 0;
-  for (const clientCalls of bySession(operations)) {
-    const done = clientCalls.filter(({ point }) => point >= 0);
-    calls += done.length;
-    const index = done.findIndex(({ point }, at) => point < (done[at - 1]?.point ?? -1));
-    const before = done[index - 1];
-    const after = done[index];
-    if (before && after) return outOfOrder(before, after, operations.length);
-  }
-  return holds(`${count(calls, 'call')} executed, each in its client’s order.`, calls);
+function inProgramOrder(
+  operations: readonly HistoryOperation[],
+  onBreach?: BreachListener,
+): Judgement {
+  const sessions = bySession(operations).map((all) => all.filter(({ point }) => point >= 0));
+  const swapped = sessions.flatMap((done) =>
+    done.flatMap((after, index) => {
+      const before = done[index - 1];
+      return before && after.point < before.point ? [{ before, after }] : [];
+    }),
+  );
+  const first = reportFirst(swapped, onBreach, ({ before, after }) =>
+    outOfOrder(before, after, operations.length),
+  );
+  const calls = sessions.flat().length;
+  return first ?? holds(`${count(calls, 'call')} executed, each in its client’s order.`, calls);
 }
 
 function outOfOrder(
@@ -77,16 +84,23 @@ export function overtaken(): Claim {
   );
 }
 
-function readsOwnLast(operations: readonly HistoryOperation[]): Judgement {
+function readsOwnLast(
+  operations: readonly HistoryOperation[],
+  onBreach?: BreachListener,
+): Judgement {
   const reads = operations
     .filter(({ name, outcome }) => name === 'get' && outcome === 'ok')
     .map((read) => ({ read, own: operations.filter((operation) => isOwnWrite(operation, read)) }))
     .filter(({ own }) => own.length > 0);
-  for (const { read, own } of reads) {
+  const older = reads.flatMap(({ read, own }) => {
     const last = own.at(-1);
     const found = own.findLast(({ args }) => args['content'] === read.value);
-    if (last && found && found !== last) return readsOlder(read, found, last);
-  }
+    return last && found && found !== last ? [{ read, found, last }] : [];
+  });
+  const first = reportFirst(older, onBreach, ({ read, found, last }) =>
+    readsOlder(read, found, last),
+  );
+  if (first) return first;
   const fine = 'a client read back, and never got one of its older writes';
   const sentence = `${count(reads.length, 'time')} ${fine}.`;
   return holds(reads.length === 0 ? 'No client read back.' : sentence, reads.length);

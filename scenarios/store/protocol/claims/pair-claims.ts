@@ -37,7 +37,7 @@ export function tornPairAccepted(): Claim {
   return {
     ...TORN_PAIR_ACCEPTED,
     memory: { eventKinds: ['believes'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       /** The event at which each client last read each value. */
       const read = new Map<string, number>();
@@ -57,7 +57,7 @@ export function tornPairAccepted(): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, toWitness([...halves, event.index])),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => stateUntilDecided(violation, null),

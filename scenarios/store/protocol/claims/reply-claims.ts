@@ -38,7 +38,7 @@ export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', 'committed', 'executed'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const authors = new Authors();
       const history = createHistoryRecorder();
       /** The entry's last write at the time each request was executed. */
@@ -63,7 +63,7 @@ export function refusedByOwnPut(words: ClaimInfo = REJECTED_BY_OWN_PUT): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, [lastWrite.event, event.index]),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => {
@@ -93,7 +93,7 @@ export function clientKnowsInTheEnd(): Claim {
   return {
     ...CLIENT_KNOWS_IN_THE_END,
     memory: { eventKinds: ['committed', 'believes', 'noticed'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const authors = new Authors();
       let conclusions = 0;
       let violation: Judgement | null = null;
@@ -113,7 +113,7 @@ export function clientKnowsInTheEnd(): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, toWitness([...(author ? [author.event] : []), event.index])),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => stateUntilDecided(violation, authors),
@@ -135,7 +135,7 @@ export function retryUndoesAnother(): Claim {
   return {
     ...RETRY_UNDOES_ANOTHER,
     memory: { eventKinds: ['begin', 'end', 'committed'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const authors = new Authors();
       const history = createHistoryRecorder();
       const writes = new Map<string, LastWrite>();
@@ -159,7 +159,7 @@ export function retryUndoesAnother(): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, [before.event, replaced.event, index]),
-            onRepeat,
+            onBreach,
           );
         },
         state: () =>
@@ -198,7 +198,7 @@ export function noReplyIsNoFailure(): Claim {
   return {
     ...NO_REPLY_IS_NO_FAILURE,
     memory: { eventKinds: ['begin', 'end', 'deliver'], monitor: monitorByRequest },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const requests = new RequestLedger();
       let timeouts = 0;
       let violation: Judgement | null = null;
@@ -215,7 +215,7 @@ export function noReplyIsNoFailure(): Claim {
           if (outcome === 'info') return;
           const call = `${node}'s ${name} of ${key}`;
           const sentence = `${call} counts as ${outcome} but never got a reply.`;
-          violation = keepFirst(violation, violated(sentence, [event.index]), onRepeat);
+          violation = keepFirst(violation, violated(sentence, [event.index]), onBreach);
         },
         verdict() {
           if (violation) return { ...violation, premises: timeouts };

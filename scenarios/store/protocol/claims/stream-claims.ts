@@ -42,7 +42,7 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
   return {
     ...MIXED_CONTENT_ACCEPTED,
     memory: { eventKinds: ['committed', 'believes'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const held = new Map(
         Object.entries(contents).map(([key, one]) => [key, new Set<Json>([one])]),
       );
@@ -57,7 +57,7 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
           if (!isFact(event, 'believes')) return;
           taken++;
           const isWhole = held.get(getField(event, 'about'))?.has(getValue(event));
-          if (!isWhole) violation = keepFirst(violation, neverHeld(event), onRepeat);
+          if (!isWhole) violation = keepFirst(violation, neverHeld(event), onBreach);
         },
         state: () => stateUntilDecided(violation, projectMap(held, countValues)),
         verdict() {
@@ -137,7 +137,7 @@ function aboutStreams(words: ClaimInfo, { check, fine }: StreamRules): Claim {
   return {
     ...words,
     memory: { eventKinds: ['begin', 'end', 'read'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const history = createHistoryRecorder();
       const versions = new Map<string, number>();
       const changes = new Map<string, number>();
@@ -155,7 +155,7 @@ function aboutStreams(words: ClaimInfo, { check, fine }: StreamRules): Claim {
           violation = keepFirst(
             violation,
             check({ call, version, changed: changes.get(call.key) ?? -1 }),
-            onRepeat,
+            onBreach,
           );
         },
         state: () => stateUntilDecided(violation, [history, versions]),

@@ -28,7 +28,7 @@ export function incrementLost(first: number): Claim {
   return {
     ...INCREMENT_LOST,
     memory: { eventKinds: ['committed'] },
-    monitor(onRepeat) {
+    monitor(onBreach) {
       /** By version. */
       const written = new Map<number, CounterWrite>();
       let writes = 0;
@@ -48,7 +48,7 @@ export function incrementLost(first: number): Claim {
           const witness = [last.event, event.index].filter((index) => index >= 0);
           const isNext = value === last.value + 1 || value === torn.value + 1;
           if (!isNext && !isDuplicate)
-            violation = keepFirst(violation, violated(sentence, witness), onRepeat);
+            violation = keepFirst(violation, violated(sentence, witness), onBreach);
           written.set(version, { value, event: event.index, request });
         },
         state: () =>

@@ -4,7 +4,9 @@
  */
 import {
   holds,
+  reportFirst,
   violated,
+  type BreachListener,
   type Claim,
   type ClaimInfo,
   type Judgement,
@@ -45,10 +47,12 @@ interface Loss {
 
 /** No write overwrites a value that its writer has not read. */
 export function updateLost(): Claim {
-  return aboutLosses(UPDATE_LOST, ({ losses, writes }) => {
-    const first = losses[0];
-    if (!first) return holds(`${count(writes, 'update')}, none lost.`, writes);
-    return violated(describeLoss(first), first.witness, writes);
+  return aboutLosses(UPDATE_LOST, ({ losses, writes }, onBreach) => {
+    const describe = (loss: Loss) => violated(describeLoss(loss), loss.witness, writes);
+    return (
+      reportFirst(losses, onBreach, describe) ??
+      holds(`${count(writes, 'update')}, none lost.`, writes)
+    );
   });
 }
 
@@ -87,16 +91,19 @@ export interface LossCounts {
 }
 
 /** Creates a claim about writes that overwrote an unread version. */
-export function aboutLosses(words: ClaimInfo, verdict: (tally: LossCounts) => Judgement): Claim {
+export function aboutLosses(
+  words: ClaimInfo,
+  verdict: (tally: LossCounts, onBreach?: BreachListener) => Judgement,
+): Claim {
   return {
     ...words,
     memory: { eventKinds: ['read', 'committed', 'noticed'] },
-    monitor() {
+    monitor(onBreach) {
       const losses = new Losses();
       return {
         see: (event) => losses.see(event),
         state: () => losses.state(),
-        verdict: () => verdict(losses),
+        verdict: () => verdict(losses, onBreach),
       };
     },
   };

@@ -10,7 +10,7 @@ import type {
   HistoryChange,
   Judgement,
   Monitor,
-  RepeatListener,
+  BreachListener,
   RunEnd,
   Subjects,
 } from '../../../checkers/claims/claim.ts';
@@ -44,7 +44,7 @@ export class ClaimMonitor implements Monitor {
 
   constructor(
     claim: UserClaim,
-    private readonly onRepeat?: RepeatListener,
+    private readonly onBreach?: BreachListener,
   ) {
     this.claim = claim;
     this.history = claim.usesHistory ? new HistoryRecorder('times') : null;
@@ -184,9 +184,15 @@ export class ClaimMonitor implements Monitor {
         // A condition that stays false is still the same violation.
         const lasts =
           claim.kind !== 'everyStep' && last && isReported(claim, last.answer.evaluation);
-        if (!this.onRepeat || lasts || claim.kind === 'possible') return;
-        const run = { event, subject, changes, history };
-        return this.onRepeat(explainResult(claim, askClaim(claim, subject, true), run));
+        if (!this.onBreach || claim.kind === 'possible') return;
+        if (!lasts) return this.reportRepeat(event, subject);
+        if (claim.kind !== 'forAllPairs' || !subject.history || !last.history) return;
+        const marks = Object.entries(last.history.marks);
+        const checkedMarks = Object.fromEntries(marks.map(([node, all]) => [node, all.length]));
+        return this.reportRepeat(event, {
+          ...subject,
+          history: { ...subject.history, checkedMarks },
+        });
       }
       const { error } = answer.evaluation;
       const sentence = `${first.sentence} Later, the claim has an error. ${error}`;
@@ -201,5 +207,13 @@ export class ClaimMonitor implements Monitor {
     const explained = answer.evaluation.type === 'value' ? askClaim(claim, subject, true) : answer;
     this.explained = explained;
     this.judgement = explainResult(claim, explained, { event, subject, changes, history });
+    this.onBreach?.(this.judgement, event);
+  }
+
+  private reportRepeat(event: number, subject: Subject): void {
+    const { claim, changes, history } = this;
+    const answer = askClaim(claim, subject, true);
+    if (answer.evaluation.type !== 'value' || answer.evaluation.value) return;
+    this.onBreach?.(explainResult(claim, answer, { event, subject, changes, history }), event);
   }
 }

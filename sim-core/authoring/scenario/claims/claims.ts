@@ -1,7 +1,7 @@
 /** The claims of a build: the user's own, and those that Lightcone adds. */
 import { compareNames } from '../../../base/names.ts';
 import { getDetails } from '../../../base/result.ts';
-import { holds, violated } from '../../../checkers/claims/claim.ts';
+import { holds, keepFirst, violated } from '../../../checkers/claims/claim.ts';
 import type { Claim, ClaimKind, Judgement, Monitor } from '../../../checkers/claims/claim.ts';
 import { linearizable } from '../../../checkers/linearizability/linearizable.ts';
 import { NEEDS_TIME, type ClaimMemory } from '../../../checkers/claims/memory.ts';
@@ -68,7 +68,7 @@ function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
     sentence: title.replace(/[.?!]?$/, (end) => end || '.'),
     source: line === 0 ? OWN_CLAIM_SOURCE : `${OWN_CLAIM_SOURCE}, ${describeLine(line)}`,
     readsHistory: usesHistory,
-    monitor: (onRepeat) => new ClaimMonitor(claim, onRepeat),
+    monitor: (onBreach) => new ClaimMonitor(claim, onBreach),
     isFinal: kind !== 'atEnd',
     ...(isTimed
       ? { memory: NEEDS_TIME }
@@ -92,17 +92,18 @@ const noErrors: Claim = {
   sentence: 'No handler or script throws an exception or misuses the API.',
   source: 'Lightcone',
   memory: { eventKinds: ['failed'] },
-  monitor() {
+  monitor(onBreach) {
     let failure: Judgement | null = null;
     return {
       see(event) {
         const fact = readFact(event, 'failed');
         if (!fact) return;
-        failure ??= {
+        const found: Judgement = {
           ...violated(`${event.node} fails. ${fact.error}`, [event.index]),
           ...getDetails(fact),
           code: 'handler-error',
         };
+        failure = keepFirst(failure, found, onBreach);
       },
       state: () => failure !== null,
       verdict: () => failure ?? holds('The code runs without an error.', 1),

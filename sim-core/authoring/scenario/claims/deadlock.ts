@@ -63,7 +63,7 @@ export function watchDeadlocks(noErrors: Claim, build: Build): Claim {
       ...testAtRest(nodeCount, isDeadlocked),
       findBlocked: (node, timers) => findBlocked(build, node, timers),
     },
-    monitor: () => createMonitor(noErrors.monitor(), build, nodeCount),
+    monitor: (onBreach) => createMonitor(noErrors.monitor(onBreach), build, nodeCount),
   };
 }
 

@@ -25,7 +25,7 @@ export function watchIdleness(claims: Claim[], build: Build): Claim[] {
   return claims.map((claim) => ({
     ...claim,
     ...((!mayRestart || budgets.maxCrashes === 0) && { isIdleInSearch: true }),
-    monitor: () => watchMonitor(claim.monitor(), restarting),
+    monitor: (onBreach) => watchMonitor(claim.monitor(onBreach), restarting),
   }));
 }
 

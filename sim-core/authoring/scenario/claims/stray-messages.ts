@@ -13,7 +13,10 @@ import { RUNTIME_FIELD, type Build } from '../../program/program.ts';
 /** Returns the claim `no-errors`, which a run that rests with a stray message leaves unknown. */
 export function watchStrays(noErrors: Claim, declaration: Declaration): Claim {
   if (!declaration.roles.some(({ mentions }) => mentions)) return noErrors;
-  return { ...noErrors, monitor: () => createMonitor(noErrors.monitor(), declaration) };
+  return {
+    ...noErrors,
+    monitor: (onBreach) => createMonitor(noErrors.monitor(onBreach), declaration),
+  };
 }
 
 /** Returns the build, and a function that describes a stray message in any of its steps so far. */

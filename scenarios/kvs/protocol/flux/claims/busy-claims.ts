@@ -98,7 +98,7 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
   return {
     ...SHORT_REQUESTS_WAIT,
     memory: NEEDS_TIME,
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const observe = observeDurations(operation);
       const queueing = trackQueueing(within);
       const isPrompt = new Map<string, boolean>();
@@ -118,7 +118,7 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
           violation = keepFirst(
             violation,
             violated(sentence, [sample.begun, sample.ended]),
-            onRepeat,
+            onBreach,
           );
         },
         verdict: () =>
@@ -164,7 +164,7 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
   return {
     ...HEARTBEAT_HEARD_LATE,
     memory: NEEDS_TIME,
-    monitor(onRepeat) {
+    monitor(onBreach) {
       const observe = observeGaps(topic);
       const queueing = trackQueueing(period / 2);
       let handled = 0;
@@ -181,7 +181,7 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
           violation = keepFirst(
             violation,
             violated(`${node} handled no heartbeat for ${formatRoundedTime(length)}.`, witness),
-            onRepeat,
+            onBreach,
           );
         },
         verdict: () =>

@@ -26,8 +26,8 @@ export function deadlock(): Claim {
   const claim = deadlockFree(DEADLOCK);
   return {
     ...claim,
-    monitor() {
-      const monitor = claim.monitor();
+    monitor(onBreach) {
+      const monitor = claim.monitor(onBreach);
       let served = 0;
       return {
         ...monitor,

@@ -24,13 +24,7 @@ import { breakLines, fitLines, keepSentences, toPlainWords } from './lines.ts';
 import { MachineNews } from './machine-news.ts';
 import { nameSendSeries, toNews, WEIGHTS, type News } from './news.ts';
 import { Script, type ScriptLine } from './script.ts';
-import {
-  explainFinding,
-  fitFinding,
-  isRestated,
-  summariseVerdicts,
-  tellRepeat,
-} from './verdicts.ts';
+import { explainFinding, fitFinding, summariseVerdicts, tellRepeat } from './verdicts.ts';
 
 export const narrateLesson: NarrateScript = (prepared, settings) => (telling) =>
   new LessonNarrator(prepared, settings, telling);
@@ -64,11 +58,8 @@ class LessonNarrator implements ScriptNarrator {
   private readonly repeats = new Map<string, { readonly count: number; readonly text: string }>();
   /** By claim: the line that explained its violation. */
   private readonly causes = new Map<string, ScriptLine>();
-  /** By claim: the number of its violations, and the latest. */
-  private readonly violations = new Map<
-    string,
-    { readonly count: number; readonly last: Verdict }
-  >();
+  /** By claim: the number of its violations. */
+  private readonly violations = new Map<string, number>();
   private readonly announced = new WeakSet<Call>();
   /** By node: its latest mark. */
   private readonly marks = new Map<string, string>();
@@ -269,11 +260,9 @@ class LessonNarrator implements ScriptNarrator {
         ({ claim, events }) => claim === verdict.claim && events === verdict.witness,
       );
       if (!draft) return [];
-      const earlier = this.violations.get(verdict.claim);
-      if (earlier && isRestated(verdict, earlier.last)) return [];
-      const count = (earlier?.count ?? 0) + 1;
-      this.violations.set(verdict.claim, { count, last: verdict });
-      if (earlier) return [tellRepeat(draft, verdict, count, this.telling)];
+      const count = (this.violations.get(verdict.claim) ?? 0) + 1;
+      this.violations.set(verdict.claim, count);
+      if (count > 1) return [tellRepeat(draft, verdict, count, this.telling)];
       const line = findOwn(verdict) ?? (verdict === sorted.at(-1) ? brief : undefined);
       if (line) this.causes.set(verdict.claim, line);
       const finding = fitFinding(draft, explainFinding(draft, verdict, line, this.telling));

@@ -32,11 +32,6 @@ export function fitFinding(draft: Draft, reason: string): Draft {
   return { ...finding, ...breakLines(`${word}: ${toClause(reason)}.`) };
 }
 
-/** True if a checker reports the same fault again, as it may at each later event. */
-export function isRestated(verdict: Verdict, last: Verdict): boolean {
-  return verdict.sentence === last.sentence && verdict.witness[0] === last.witness[0];
-}
-
 /** Later violations of a claim share one entry of the history. */
 const MAX_NUMBERED = 3;
 
