@@ -1,11 +1,23 @@
 /** Safety claims that check each event and report the first violation. */
 import { assert } from '../../base/assert.ts';
 import { count } from '../../base/text/format.ts';
-import { holds, keepFirst, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
+import {
+  holds,
+  keepFirst,
+  type BreachListener,
+  type Claim,
+  type ClaimInfo,
+  type Judgement,
+} from './claim.ts';
 import { startObserver, getObserverMemory, type ObserverFactory } from './observer.ts';
 
 /** The result of checking one event. Null if the claim does not apply to the event. */
-export type EventCheck = 'fine' | Judgement | null;
+export type EventCheck = 'fine' | Breach | null;
+
+interface Breach extends Judgement {
+  /** See `BreachListener`. */
+  readonly identity?: string;
+}
 
 /**
  * @param onSuccess the verdict if the claim holds: a phrase that gets a count appended ("A rank
@@ -36,7 +48,8 @@ export function firstBreach(
             typeof result === 'object',
             `${info.name} should return 'fine', violated(…) or null`,
           );
-          violation = keepFirst(violation, result, onBreach);
+          const { identity, ...found } = result;
+          violation = keepFirst(violation, found, onBreach, identity);
         },
         verdict() {
           if (violation) return { ...violation, premises };

@@ -100,7 +100,9 @@ export function twoMemberListsAtWork(): Claim {
         if (!other) return withoutConflict;
         const [node, { list, event: since }] = other;
         const lists = `${event.node} uses the list ${started.list}, but ${node} uses ${list}`;
-        return violated(`${lists}.`, [since, event.index]);
+        // Each member that takes up one of these lists shows the same disagreement.
+        const identity = [started.list, list].sort().join();
+        return { ...violated(`${lists}.`, [since, event.index]), identity };
       },
     };
   });
