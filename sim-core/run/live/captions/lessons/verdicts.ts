@@ -38,7 +38,7 @@ const MAX_NUMBERED = 3;
 /** @param nth the violation's place among those of its claim, from 2 */
 export function tellRepeat(draft: Draft, verdict: Verdict, nth: number, telling: Telling): Draft {
   const text = `${draft.text.slice(0, -1)}, for the ${formatPosition(nth)} time.`;
-  const reason = describeCause(verdict, telling);
+  const reason = describeCause(verdict, telling, true);
   if (nth <= MAX_NUMBERED) return fitFinding({ ...draft, text }, reason);
   const { mark: _, ...unnumbered } = draft;
   return fitFinding({ ...unnumbered, text, topic: verdict.claim, isTally: true }, reason);
@@ -78,7 +78,8 @@ export function summariseVerdicts(
   return { ...end, reason: sentences.join(' ') };
 }
 
-function describeCause(verdict: Verdict, telling: Telling): string {
+/** @param isRepeat true if the first violation has said why, so that only the values are new */
+function describeCause(verdict: Verdict, telling: Telling, isRepeat = false): string {
   const { sentence, witness, kind } = verdict;
   const { scene, guide } = telling;
   const outages = kind === 'eventually' ? listOutages(scene) : [];
@@ -89,7 +90,9 @@ function describeCause(verdict: Verdict, telling: Telling): string {
   const step = last ? explainEvent(last, telling) : '';
   const values = sentence.slice(headline.length);
   const isPlain = !values.includes('{') && keepSentences(values) !== '';
-  const sentences = [step, isPlain ? values : '', ...outages].filter(Boolean);
+  const sentences = [isRepeat && isPlain ? '' : step, isPlain ? values : '', ...outages].filter(
+    Boolean,
+  );
   return sentences.map(startSentence).join(' ') || 'Inspect shows the values that it read.';
 }
 
