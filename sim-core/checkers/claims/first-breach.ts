@@ -1,14 +1,7 @@
 /** Safety claims that check each event and report the first violation. */
 import { assert } from '../../base/assert.ts';
 import { count } from '../../base/text/format.ts';
-import {
-  holds,
-  keepFirst,
-  type BreachListener,
-  type Claim,
-  type ClaimInfo,
-  type Judgement,
-} from './claim.ts';
+import { holds, keepFirst, type Claim, type ClaimInfo, type Judgement } from './claim.ts';
 import { startObserver, getObserverMemory, type ObserverFactory } from './observer.ts';
 
 /** The result of checking one event. Null if the claim does not apply to the event. */
