@@ -34,7 +34,7 @@ import { bars } from './bars.ts';
 import { isCrossed } from './placement/clear-spots.ts';
 import { groupLabels, joinLabels } from './placement/label-groups.ts';
 import { findCovered, showsDetails } from './placement/lane-boxes.ts';
-import { addCount } from '../../model/figure/fold/repeats.ts';
+import { addCount } from '../../model/figure/repeats.ts';
 import { findLeaderBehind } from './placement/box-labels.ts';
 import { steps } from './steps.ts';
 import { getFocus } from '../plot/focus.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { dropAt, sampleRun } from '../../../testing/sample-run.ts';
 import { buildIndex, buildTrace } from '../../../timeline/testing/build-trace.ts';
 import { getTraceIndex } from '../../trace-index/trace-index.ts';
-import { countRepeats } from './repeats.ts';
+import { countRepeats } from '../repeats.ts';
 import { getFolding } from './rule.ts';
 import { describeFolded } from '../folded-line.ts';
 import { listFoldedWaits } from './waits.ts';

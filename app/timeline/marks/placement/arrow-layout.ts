@@ -14,7 +14,7 @@ import { getStrips } from '../../plot/partition-strips.ts';
 import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
 import { crossesStrip } from './strip-detours.ts';
 import { overlaps } from '../../../model/figure/fold/overview.ts';
-import { countRepeats, type Repeats } from '../../../model/figure/fold/repeats.ts';
+import { countRepeats, type Repeats } from '../../../model/figure/repeats.ts';
 import { isEditedByUser } from '../../../model/figure/fold/rule.ts';
 import { describeFolded } from '../../../model/figure/folded-line.ts';
 import { avoidEnds } from '../../../model/canvas/detours.ts';

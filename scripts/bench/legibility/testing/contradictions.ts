@@ -95,7 +95,7 @@ export function listUncausedChanges(run: OpenRun, diagram: Diagram): string[] {
     .map((cause) => `${trace.event(cause).node} changes on ${trace.type(cause)}, event ${cause}`);
 }
 
-/** Returns what the question, the steps, the closing sentence and a violation name, and the figure lacks. */
+/** Returns the lanes and events that the story or a violation names, and the figure lacks. */
 export function listMissingSubjects(run: OpenRun, diagram: Diagram): string[] {
   const { trace, beats, verdicts } = run;
   const { plot, steps } = diagram.scene;

@@ -1,12 +1,12 @@
 /** Repeats. A message that stands for folded ones says how often it was sent. */
 import { bisector, greatest, group } from 'd3-array';
-import { memoize } from '../../../ui/page/memoize.ts';
-import type { TimeView } from '../../axis/view.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { computeLabels } from '../message-labels.ts';
-import { getExchanges, isBroadcast, type Message } from './exchanges.ts';
-import { overlaps } from './overview.ts';
-import { formatTimes } from '../../../../sim-core/base/text/format.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import type { TimeView } from '../axis/view.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+import { computeLabels } from './message-labels.ts';
+import { getExchanges, isBroadcast, type Message } from './fold/exchanges.ts';
+import { overlaps } from './fold/overview.ts';
+import { formatTimes } from '../../../sim-core/base/text/format.ts';
 
 export interface Repeats {
   /** The number of sends in view, including those that are drawn. */
@@ -90,11 +90,12 @@ function listCounted(traceIndex: TraceIndex, message: Message): readonly Message
   const id = trace.requestNumber(span.sent);
   const isTry = (one: Message): boolean => trace.requestNumber(one.span.sent) === id;
   if (id > 0 && series.length > 1 && isTry(series[0]!) && isTry(series.at(-1)!)) return series;
-  const getLink = (sent: number): number =>
-    (place[sent]! * places.length + peer[sent]!) * types.length + type[sent]!;
+  const getLink = (sent: number): number => place[sent]! * places.length + peer[sent]!;
   const labels = new Map<number, string | undefined>();
   const getLabel = ({ span: { sent } }: Message): string | undefined =>
-    memoize(labels, detail[sent]!, () => computeLabels(trace, sent).texts.at(-1));
+    memoize(labels, detail[sent]! * types.length + type[sent]!, () =>
+      computeLabels(trace, sent).texts.at(-1),
+    );
   const link = getLink(span.sent);
   const byLabel = memoize(
     memoize(cache, traceIndex, () => new Map()),
