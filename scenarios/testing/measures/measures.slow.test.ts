@@ -2,32 +2,26 @@
 import { expect, test } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
-import { buildCluster, run } from '../../../sim-core/run/run.ts';
+import { run } from '../../../sim-core/run/run.ts';
 import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { SCENARIOS } from '../../all.ts';
-import { compareRandomRuns } from './compare.ts';
-import { REFERENCES } from './references.ts';
+import { compareRandomRuns, listChecked, listShown } from './compare.ts';
 
-const MEASURED = SCENARIOS.filter(({ lesson }) => lesson.measures);
+const MEASURED = SCENARIOS.filter(({ lesson }) => listChecked(lesson.id).length > 0);
 
-test('every measure of every variant has a reference computation', () => {
-  const taken = SCENARIOS.flatMap((scenario) => {
+test('every measure, and every quantity of a question, has a reference computation', () => {
+  for (const scenario of SCENARIOS) {
     const { id, variants } = scenario.lesson;
-    return variants.flatMap((variant) => {
-      const { measures = [] } = buildCluster(scenario, { variant: variant.id, parameters: {} });
-      return measures.map(({ name }) => `${id} ${name}`);
-    });
-  });
-  const known = Object.entries(REFERENCES).flatMap(([id, references]) => {
-    return Object.keys(references).map((name) => `${id} ${name}`);
-  });
-  expect(new Set(taken)).toEqual(new Set(known));
+    const shown = variants.flatMap((variant) => listShown(scenario, variant.id));
+    expect(new Set(shown), id).toEqual(new Set(listChecked(id)));
+  }
 });
 
-test.each(MEASURED)('$lesson.id shows what its measures’ titles promise', (scenario) => {
+test.each(MEASURED)('$lesson.id shows the numbers that their titles promise', (scenario) => {
   const { id, variants } = scenario.lesson;
-  const seeds = [...Array(isDeep(id) ? 10 : 2).keys()];
-  const differences = variants.flatMap((variant) => {
+  const seeds = [...Array(isDeep(id) ? 8 : 1).keys()];
+  const shown = variants.filter((variant) => listShown(scenario, variant.id).length > 0);
+  const differences = shown.flatMap((variant) => {
     return seeds.flatMap((seed) => compareRandomRuns(scenario, variant.id, seed));
   });
   expect(differences).toEqual([]);

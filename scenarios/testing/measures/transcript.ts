@@ -31,7 +31,8 @@ export interface Call extends Span {
 
 export const NOTHING = 'nothing to measure';
 
-type Fields = Partial<Pick<TraceEvent, 'node' | 'part' | 'peer' | 'type' | 'why' | 'request'>>;
+/** The values that an event must have, by field or by path: `{ node: 'A', 'data.phase': 1 }`. */
+export type Fields = Readonly<Record<string, string | number | boolean>>;
 
 export function select(run: Transcript, kind: EventKind, fields: Fields = {}): TraceEvent[] {
   const wanted = Object.entries(fields);

@@ -108,9 +108,11 @@ function computeSmallestGap(run: RunHistory): number | null {
   const gaps = directions.flatMap(({ asks, type, other, back }) => {
     const arrivals = run.all({ kind: 'deliver', node: other, peer: 'rank0', type });
     const responses = run.all({ kind: 'send', node: other, peer: 'rank0', type: back });
-    return run.all({ kind: 'send', node: asks, peer: 'rank0', type }).flatMap((sent, index) => {
+    return run.all({ kind: 'send', node: asks, peer: 'rank0', type }).flatMap((sent) => {
       const next = responses.find(({ index }) => index > sent.index);
-      const arrival = arrivals[index];
+      const arrival = arrivals.find(
+        (one) => one.request === sent.request && one.index > sent.index,
+      );
       return next && arrival ? [next.at - arrival.at] : [];
     });
   });

@@ -46,7 +46,7 @@ export const question: Question = {
       decides: stored ?? crash,
       label: stored ? 'the page is stored' : 'rank1 crashes first',
       shows: failed,
-      measure: hops,
+      measure: failed ? hops : null,
     };
   },
 

@@ -106,10 +106,11 @@ function explainSuccess({ variant }: RunHistory): string {
  * and the earlier worker for watches, since that worker is more likely to miss it.
  */
 function computeWorstTiming(run: RunHistory): number | null {
-  const times = WORKERS.map((worker) => {
+  const times = WORKERS.flatMap((worker) => {
     const { asks, arrives } = findKeyEvents(run, worker);
-    return timeFrom(arrives, asks) ?? 0;
+    return timeFrom(arrives, asks) ?? [];
   });
+  if (times.length < WORKERS.length) return null;
   return isEvent(run) ? Math.max(...times) : Math.min(...times);
 }
 

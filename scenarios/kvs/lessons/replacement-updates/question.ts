@@ -142,10 +142,8 @@ function measureThirdArrival(run: RunHistory): number | null {
 }
 
 function countWritesWhileDown(run: RunHistory): number {
-  const down = run.all(commits({})).filter(({ index }) => {
-    const crash = run.first({ kind: 'crash', node: 'scheduler' })?.index ?? Infinity;
-    const restart = run.first({ kind: 'restart', node: 'scheduler' })?.index ?? 0;
-    return index > crash && index < restart;
-  });
-  return down.length;
+  const findLast = (kind: 'crash' | 'restart', write: TraceEvent): number =>
+    run.before(write).last({ kind, node: 'scheduler' })?.index ?? -1;
+  return run.all(commits()).filter((one) => findLast('crash', one) > findLast('restart', one))
+    .length;
 }

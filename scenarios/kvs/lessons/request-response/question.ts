@@ -65,7 +65,7 @@ export const question: Question = {
         shows: again,
       };
     }
-    if (served.length < 2) return explainForgotten(run, served);
+    if (served.length < 2) return { ...common, ...explainForgotten(run, served) };
     return {
       ...common,
       right: 0,

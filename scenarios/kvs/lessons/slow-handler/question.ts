@@ -98,9 +98,10 @@ function findKeyEvents(run: RunHistory) {
   const requests = run.all({ kind: 'begin', node: 'B' });
   const ends = run.all({ kind: 'end', node: 'B' });
   const waits = requests.map((asks, index) => ({ work, asks, answered: ends[index] ?? asks }));
-  return waits.reduce((longest, other) => (getWait(other) > getWait(longest) ? other : longest));
+  const [longest] = waits.toSorted((a, b) => getWait(b) - getWait(a));
+  return longest ?? { work, asks: null, answered: null };
 }
 
-function getWait({ asks, answered }: { readonly asks: TraceEvent; readonly answered: TraceEvent }) {
-  return answered.at - asks.at;
+function getWait({ asks, answered }: Record<'asks' | 'answered', TraceEvent | null>): number {
+  return timeFrom(asks, answered) ?? 0;
 }

@@ -1,5 +1,10 @@
 /** Question: how many watchers learn of a change? */
-import { getField, pickEarlier, type RunHistory } from '../../../../sim-core/lesson/run-history.ts';
+import {
+  getField,
+  pickEarlier,
+  timeFrom,
+  type RunHistory,
+} from '../../../../sim-core/lesson/run-history.ts';
 import { prose, type RateQuestion, type Question } from '../../../shared/vocabulary.ts';
 import { believes, commits } from '../patterns.ts';
 import sampled from './outcomes.json' with { type: 'json' };
@@ -95,11 +100,8 @@ const RATE_QUESTION: RateQuestion = {
 /**
  * Returns the start of the first watch that can miss the change, in microseconds after the change.
  */
-function measureFirstWatch(run: RunHistory): number {
+function measureFirstWatch(run: RunHistory): number | null {
   const canMiss = run.variant === 'made-again' ? WATCHERS : WATCHERS.slice(0, 2);
-  const changed = run.last(commits())?.at ?? 0;
-  const starts = canMiss.map((name) => {
-    return run.first({ kind: 'deliver', node: 'rank0', peer: name })?.at ?? 0;
-  });
-  return Math.min(...starts) - changed;
+  const starts = canMiss.map((peer) => run.first({ kind: 'deliver', node: 'rank0', peer }));
+  return timeFrom(run.last(commits()), starts.reduce(pickEarlier));
 }

@@ -1,5 +1,10 @@
 /** Question: the result when two threads add 1 and write one at a time. */
-import { beforeOrAfter, getField, timeFrom } from '../../../../sim-core/lesson/run-history.ts';
+import {
+  beforeOrAfter,
+  getField,
+  timeFrom,
+  type RunHistory,
+} from '../../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 
@@ -54,7 +59,7 @@ export const question: Question = {
       decides: refused ?? read,
       label: refused ? `${last} is rejected` : `${last} reads ${by} writes`,
       shows: lastWrite,
-      measure: timeFrom(write, read),
+      measure: timeFrom(write, findSecondRead(run, first)),
     };
   },
 
@@ -66,3 +71,11 @@ export const question: Question = {
     by: { title: 'The second writer’s read, relative to the first write', unit: 'ms' },
   },
 };
+
+/** Returns the read on which the second writer's first write rests. */
+function findSecondRead(run: RunHistory, firstWriter: string) {
+  const write = run
+    .all({ kind: 'fact', type: 'committed' })
+    .find(({ part }) => part !== firstWriter);
+  return write ? run.before(write).last({ kind: 'fact', part: write.part, type: 'read' }) : null;
+}

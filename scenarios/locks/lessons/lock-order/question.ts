@@ -132,8 +132,8 @@ function findClosestCall(run: RunHistory): Partial<LockWindow> {
 function findLockWindows(run: RunHistory, part: string): readonly LockWindow[] {
   const requests = run.all({ kind: 'timerFired', part, type: 'between' });
   const taken = run.all({ kind: 'timerSet', part, type: 'between' });
-  return requests.flatMap((asks, turn) => {
-    const takes = taken[turn];
+  return requests.flatMap((asks) => {
+    const takes = taken.findLast(({ index }) => index < asks.index);
     return takes ? [{ takes, asks }] : [];
   });
 }

@@ -43,10 +43,13 @@ export const question: Question = {
     const acts = run.first({ kind: 'begin', node: 'master', type: 'on_update' });
     const sources = getMessages(acts).map(({ source }) => source);
     const different = [...new Set(sources)].sort();
+    const others = run.all(update).find(({ peer }) => peer !== FAST) ?? null;
+    const measure = timeFrom(others, run.first({ ...update, peer: FAST, nth: 3 }));
     if (!acts) {
       const last = run.last(update);
       return {
         right: 3,
+        measure,
         decides: last,
         label: 'the third reply',
         shows: null,
@@ -56,7 +59,6 @@ export const question: Question = {
       };
     }
     const early = run.all(update).filter(({ index }) => index < acts.index);
-    const others = run.all(update).find(({ peer }) => peer !== FAST) ?? null;
     return {
       right: 3 - different.length,
       happened: `The three updates are from ${formatList(different)}.`,
@@ -68,7 +70,7 @@ export const question: Question = {
       decides: early.at(-1) ?? null,
       label: `the third, from ${early.at(-1)?.peer ?? ''}`,
       shows: acts,
-      measure: timeFrom(others, run.first({ ...update, peer: FAST, nth: 3 })),
+      measure,
     };
   },
 

@@ -30,7 +30,7 @@ export const question: Question = {
   sampled,
 
   tell(run) {
-    const free = run.first({ kind: 'end', ...work });
+    const free = run.first({ kind: 'end', ...work, why: 'ok' });
     const stopArrives = run.first(stops);
     const again = run.first({ kind: 'begin', ...work, nth: 2 });
     const hasStopped = run.first({ kind: 'end', ...work, nth: 2 });

@@ -1,5 +1,5 @@
 /** Question: how many workers get the first broadcast after the sleep. */
-import { formatGap, timeFrom } from '../../../../sim-core/lesson/run-history.ts';
+import { formatGap, timeFrom, type RunHistory } from '../../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 
@@ -56,7 +56,7 @@ export const question: Question = {
       decides: awake,
       label: 'The master is awake',
       shows: isAll ? run.last({ kind: 'begin', type: 'work' }) : (last ?? null),
-      measure: timeFrom(last ?? null, awake),
+      measure: measureLead(run),
     };
   },
 
@@ -71,3 +71,10 @@ export const question: Question = {
           by: { title: 'Master’s wake-up, relative to the last worker’s', unit: 'ms' },
         },
 };
+
+/** Returns the master's wake-up relative to the last worker's, or null if a node never wakes. */
+function measureLead(run: RunHistory): number | null {
+  const findWakeUp = (node: string) => run.first({ kind: 'end', node, type: 'Proxy', why: 'ok' });
+  const leads = WORKERS.flatMap((node) => timeFrom(findWakeUp(node), findWakeUp('master')) ?? []);
+  return leads.length < WORKERS.length ? null : Math.min(...leads);
+}

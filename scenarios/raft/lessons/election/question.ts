@@ -78,7 +78,7 @@ export const question: Question = {
       decides: second ?? leads,
       label: second ? `${second.node} asks too` : 'a majority',
       shows: leads ?? run.first({ kind: 'fact', type: 'stands', data: { term: 2 } }),
-      measure: maxVotes,
+      measure: first ? maxVotes : null,
     };
   },
 
@@ -110,6 +110,9 @@ function countMaxVotes(run: RunHistory): number {
   const candidates = run.all({ kind: 'fact', type: 'stands', data: FIRST });
   return Math.max(
     0,
-    ...candidates.map(({ node }) => 1 + granted.filter(({ peer }) => peer === node).length),
+    ...candidates.map(({ node }) => {
+      const voters = granted.filter(({ peer }) => peer === node).map((vote) => vote.node);
+      return 1 + new Set(voters).size;
+    }),
   );
 }

@@ -56,7 +56,7 @@ export const question: Question = {
       decides: next,
       label: `${name} is elected`,
       shows: next,
-      measure: count,
+      measure: value === '' ? null : count,
     };
   },
 

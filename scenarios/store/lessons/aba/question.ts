@@ -1,7 +1,7 @@
 /** Question: A reads a car and buys it later. Does it get the same car? */
 import { ms } from '../../../../sim-core/base/time.ts';
 import { drop, prose, type Question } from '../../../shared/vocabulary.ts';
-import { firstArrival } from '../arrivals.ts';
+import { arrivals, firstArrival } from '../arrivals.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 
 export const question: Question = {
@@ -32,8 +32,9 @@ export const question: Question = {
   sampled,
 
   tell(run) {
-    const read = firstArrival(run, 'A', 'get');
     const swap = firstArrival(run, 'A', 'compare_and_swap');
+    // A reads again if a reply is lost.
+    const read = arrivals(swap ? run.before(swap) : run, 'A', 'get').at(-1) ?? null;
     const purchase = run.first({ kind: 'fact', node: 'A', type: 'holds' });
     const changes = run.all({ kind: 'fact', type: 'committed' }).filter(({ index }) => {
       return index > (read?.index ?? 0) && index < (swap?.index ?? 0);

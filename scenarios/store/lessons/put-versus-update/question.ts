@@ -53,7 +53,7 @@ export const question: Question = {
     const { first, other, own, others } = findWriters(run);
     const reply = run.last({ kind: 'end', node: first, type: 'get' });
     const found = getField(reply, 'value');
-    const write = run.first({ kind: 'deliver', node: 'server', peer: other });
+    const write = listWrites(run).find(({ peer }) => peer === other) ?? null;
     const read = run.first({ kind: 'deliver', node: 'server', peer: first, type: 'get' });
     const rejected = run.first({ kind: 'end', node: other, why: 'fail' });
     const by = formatGap(write, read);
@@ -95,7 +95,11 @@ export const question: Question = {
 
 /** Returns the clients in the order their writes reached the server, and the values they wrote. */
 function findWriters(run: RunHistory) {
-  const first = run.first({ kind: 'deliver', node: 'server' })?.peer ?? '';
+  const first = listWrites(run)[0]?.peer ?? '';
   const other = first === 'A' ? 'B' : 'A';
   return { first, other, own: WROTE[first] ?? '', others: WROTE[other] ?? '' };
+}
+
+function listWrites(run: RunHistory) {
+  return run.all({ kind: 'deliver', node: 'server' }).filter(({ type }) => type !== 'get');
 }

@@ -2,7 +2,6 @@
 import { formatGap, timeFrom, type RunHistory } from '../../../../sim-core/lesson/run-history.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../../shared/vocabulary.ts';
-import { firstArrival } from '../arrivals.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 
 const CLIENTS = ['A', 'B'];
@@ -49,7 +48,7 @@ export const question: Question = {
 
   tell(run) {
     const losers = CLIENTS.filter((client) => hasLost(run, client));
-    const failure = run.first({ kind: 'crash' });
+    const failure = run.first({ kind: 'crash', node: 'server' });
     const last = findLastAcknowledged(run, failure);
     const before = formatGap(last, failure);
     const isCached = run.variant === 'write-cache';
@@ -100,15 +99,9 @@ function hasLost(run: RunHistory, client: string): boolean {
 
 /** Returns the last acknowledged put that arrived before the failure. */
 function findLastAcknowledged(run: RunHistory, failure: TraceEvent | null): TraceEvent | null {
-  const acknowledged = CLIENTS.filter((client) => {
-    return run.first({ kind: 'end', node: client, type: 'put', why: 'ok' }) !== null;
-  });
-  const puts = acknowledged
-    .map((client) => firstArrival(run, client, 'put'))
-    .filter((put) => put !== null);
-  return (
-    puts
-      .filter(({ index }) => index < (failure?.index ?? 0))
-      .toSorted((one, other) => other.index - one.index)[0] ?? null
-  );
+  const replies = run.all({ kind: 'end', type: 'put', why: 'ok' });
+  const puts = failure
+    ? run.before(failure).all({ kind: 'deliver', node: 'server', type: 'put' })
+    : [];
+  return puts.findLast((put) => replies.some(({ request }) => request === put.request)) ?? null;
 }

@@ -99,7 +99,7 @@ export const question: Question = {
 
 /** Returns the clients in the order their writes reached the server. */
 function findWriters(run: RunHistory) {
-  const first = run.first({ kind: 'deliver', node: 'server' })?.peer ?? '';
+  const first = run.first({ kind: 'deliver', node: 'server', type: 'update' })?.peer ?? '';
   return { first, other: otherClient(first) };
 }
 

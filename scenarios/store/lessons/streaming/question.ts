@@ -66,7 +66,7 @@ export const question: Question = {
       decides: cut,
       label: 'another cut',
       shows: laterEvent(seen ?? run.last({ kind: 'end', node: 'A' }), cut),
-      measure: scenes,
+      measure: cut ? scenes : null,
     };
   },
 
