@@ -79,7 +79,8 @@ export class KvsNarrator implements Narrator {
       if (!read) return generic;
       const [client] = served.request.split('#');
       const earlier = claim === 'read-your-writes' ? 'its own write' : 'it had read before';
-      const text = `${client} was served ${quote(read.key)} from version ${read.version}, older than ${earlier}.`;
+      const value = `${quote(read.key)} from version ${read.version}`;
+      const text = `${client} was served ${value}, older than ${earlier}.`;
       // With two possible causes, the caption names neither.
       if (commits.lost.length > 0)
         return { ...generic, text, ...(!bugs.includes('two-caches') && { reason: noCheckpoint }) };

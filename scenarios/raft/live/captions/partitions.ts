@@ -43,11 +43,12 @@ export class Partitions {
     if (!leader || others.some(({ kind }) => kind === 'action')) return null;
     this.isTold = true;
     const { state } = leader;
+    const value = state === null ? 'still empty' : `now ${formatValue(state)}`;
     return {
       kind: 'result',
       topic: 'outcome of the partition',
       isTally: true,
-      text: `The partition is over, and x is ${state === null ? 'still empty' : `now ${formatValue(state)}`}.`,
+      text: `The partition is over, and x is ${value}.`,
       reason: this.describeWrites(leader),
       update: (later) => (findWorkingLeader(later)?.state === state ? {} : null),
     };

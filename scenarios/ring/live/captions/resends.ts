@@ -91,11 +91,12 @@ export class ResendNarrator {
     this.requests.set(node, { text });
     const loss = previous?.text === text && previous.loss;
     if (!loss) return null;
+    const lost = loss.node === RECORD ? 'The first one' : 'Record’s reply';
     const isCheck = getFields(getFields(data)['command'] ?? null)['op'] === 'check';
     return {
       kind: isCheck ? 'progress' : 'result',
       text: toSentence(`${nameNode(node)} sent its request to Record again`),
-      reason: `${loss.node === RECORD ? 'The first one' : 'Record’s reply'} was lost, so the request timed out.`,
+      reason: `${lost} was lost, so the request timed out.`,
       events: [loss.index],
       mark: { event: index, label: 'resends' },
     };

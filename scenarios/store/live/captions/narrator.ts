@@ -291,7 +291,8 @@ export class StoreNarrator implements Narrator {
     const key = this.executing?.call.key;
     const lost = this.lostWrites.findLast(({ call }) => call.key === key && call.end?.why === 'ok');
     if (!lost) return {};
-    const text = `The server acknowledged ${nameCall(lost.call)} of ${quote(lost.call.key)}, but lost it in a crash.`;
+    const write = `${nameCall(lost.call)} of ${quote(lost.call.key)}`;
+    const text = `The server acknowledged ${write}, but lost it in a crash.`;
     return { text, reason: this.explainDisk() };
   }
 
