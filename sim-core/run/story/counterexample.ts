@@ -2,11 +2,12 @@
 import type { Steps } from '../../kernel/schedule/interventions.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
+import { getActor } from '../../trace/words/facts.ts';
 import { describeStepUntil } from '../steps/describe-steps.ts';
 import { extractSteps } from '../steps/extract-steps.ts';
 import { isFaultStep } from '../steps/witness-steps.ts';
 import { addClause, toBeat, WHOLE_RUN, type LocatedBeat } from './beat.ts';
-import { describeEvent } from './event-sentences.ts';
+import { describeEvent, phraseToldFact } from './event-sentences.ts';
 import { labelVerdict, stateVerdict, type TonedVerdict } from './verdicts.ts';
 
 const MAX_CAPTIONS = 5;
@@ -88,10 +89,18 @@ function chooseCaption(
     const event = events[reason];
     // The arrow's label already says what a step receives.
     const isPlain = reason === 'witness' && ['step', 'deliver'].includes(trace.kind(event ?? 0));
-    const label = event === undefined || isPlain ? undefined : describeEvent(trace, event)?.label;
+    const label = event === undefined || isPlain ? undefined : labelEvent(trace, event);
     return label === undefined ? [] : { label, reason };
   });
   return captions.at(-1);
+}
+
+/** A caption without its subject would read as if the lane's node were the watcher or the job. */
+function labelEvent(trace: Trace, index: number): string | undefined {
+  const event = trace.event(index);
+  const wording = describeEvent(trace, index);
+  const actor = event.kind === 'fact' ? phraseToldFact(trace, event)?.actor : undefined;
+  return actor === undefined || actor === getActor(event) ? wording?.label : wording?.sentence;
 }
 
 /** Two nodes may crash, but the same words for several other steps tell none of them apart. */
