@@ -8,6 +8,7 @@ import type { RunWindow } from '../../../model/axis/window.ts';
 import { getExchanges, type Message } from '../../../model/figure/fold/exchanges.ts';
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { findInWindow } from '../../../session/live/open-view.ts';
+import { listLiveSteps } from './steps.ts';
 
 export interface Evidence {
   readonly messages: readonly Message[];
@@ -26,8 +27,9 @@ export function findEvidence(traceIndex: TraceIndex, { view, isLesson }: RunWind
   const isWitness = tone === 'violated' || claim !== undefined;
   // A caption that is told again keeps its first disc.
   const { mark } = narration.history.find((one) => one.id === id) ?? {};
-  // The episode of a live system is short, and its range already has the caption's disc.
-  const wanted = mark && (isLesson || named.length > 0) ? [mark.event, ...named] : named;
+  // The range of a live system already has the caption's disc, and folds nothing for it.
+  const isCovered = !isLesson && listLiveSteps(view).some(({ caption }) => caption.id === id);
+  const wanted = mark && (!isCovered || named.length > 0) ? [mark.event, ...named] : named;
   const isInWindow = (event: number): boolean => trace.at(event) >= episode.starts;
   const own = wanted.flatMap((event) => findInWindow(episode, event) ?? []).filter(isInWindow);
   const messages = listMessagesBehind(traceIndex, own);

@@ -12,12 +12,11 @@ import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import type { Evidence } from './evidence.ts';
 import type { LiveStep } from './steps.ts';
 
-/** Earlier actions leave the view above the first number, and the latest one above the second. */
-const MAX_ARROWS = { usual: 26, ofOneAction: 36 } as const;
-/** A script's lanes also carry its values and its story. */
-const MAX_SCRIPT_ARROWS = 18;
-/** A lesson may have this many, if the caption's evidence lies further back. */
-const MAX_EVIDENCE_ARROWS = 22;
+/**
+ * Earlier actions leave the view above the usual number. The latest action and the caption's
+ * evidence may have more. A lesson's lanes also carry its values and its story.
+ */
+const MAX_ARROWS = { system: { usual: 26, most: 36 }, lesson: { usual: 18, most: 22 } } as const;
 /** Even a large witness leaves room for this many other arrows. */
 const MIN_OTHER_ARROWS = 4;
 /** The axis shows at least this many seconds at normal speed. */
@@ -31,17 +30,19 @@ export function findStart(
   drawn: readonly Message[],
   { view, pace, isLesson }: RunWindow,
 ): number {
-  const { from, actions } = view.episode;
-  const most = isLesson && actions.length === 0 ? MAX_SCRIPT_ARROWS : MAX_ARROWS.usual;
+  const { starts, from, actions } = view.episode;
+  const limits = MAX_ARROWS[isLesson ? 'lesson' : 'system'];
   const countAfter = (at: number): number => listAfter(trace, drawn, at).length;
-  const fits = (at: number): boolean => countAfter(at) <= most;
+  const fits = (at: number): boolean => countAfter(at) <= limits.usual;
   const last = actions.at(-1) ?? from;
   // Actions that were given together count as one.
   const latest = actions.find((at) => last - at < pace / 100) ?? from;
-  const start = [from, ...actions].find(fits);
-  if (start !== undefined) return includeSends(trace, drawn, start, pace);
-  if (actions.length > 0 && countAfter(latest) <= MAX_ARROWS.ofOneAction) return latest;
   const rounds = drawn.filter(({ request }) => !request).map(({ span }) => trace.at(span.sent));
+  // An action interrupts a script, whose last messages say what was going on.
+  const earlier = isLesson ? rounds.filter((at) => starts <= at && at < from) : [];
+  const start = [...earlier, from, ...actions].find(fits);
+  if (start !== undefined) return includeSends(trace, drawn, start, pace);
+  if (actions.length > 0 && countAfter(latest) <= limits.most) return latest;
   return Math.max(latest, rounds.find(fits) ?? rounds.at(-1) ?? from);
 }
 
@@ -77,7 +78,7 @@ export function includeEvidence(
 ): EvidenceRange {
   const times = evidence.events.map((event) => trace.at(event));
   const from = Math.min(start, ...times);
-  const most = isLesson ? MAX_EVIDENCE_ARROWS : MAX_ARROWS.ofOneAction;
+  const most = MAX_ARROWS[isLesson ? 'lesson' : 'system'].most;
   const inRange = listAfter(trace, drawn, from);
   if (from === start || inRange.length <= most) return { from, until: Infinity, omitted: [] };
   const last = Math.max(...times);

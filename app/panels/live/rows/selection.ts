@@ -118,7 +118,8 @@ class LiveSelection {
     }
     const { guide } = trace.data;
     // A call may go on after a timer, and a step that fails changes nothing.
-    if (trace.requestNumber(span.sent) > 0 && isFirst(message)) return true;
+    const isNotable = isFirst(message) || (span.fate === 'lost' && folding.matters(message));
+    if (trace.requestNumber(span.sent) > 0 && isNotable) return true;
     const isPeriodic = !hasNews && trace.kind(folding.handlings[span.sent]!) === 'timerFired';
     if (isPeriodic && guide && !guide.words?.isLiteral) return this.brings(message, NEWS.any);
     return isPassedOn || folding.matters(message) || (isFirst(message) && !isPeriodic);

@@ -48,6 +48,6 @@ export const lesson = defineLesson(declared, {
     accept: ['accept {ballot}: {value}', 'accept {value}'],
     accepted: ['accepted {value}', '{value}'],
     reject: ['reject {ballot}', 'no'],
-    chosen: ['{ballot} is chosen', 'chosen'],
+    chosen: ['ballot {ballot} is chosen', 'chosen'],
   },
 });
