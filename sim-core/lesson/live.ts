@@ -155,8 +155,8 @@ export interface LiveReading {
 export interface NodeRow {
   /** A few words beside the node in the cluster, or '' to keep the usual ones. */
   readonly label: string;
-  /** The node's row in the state column, the most important cell first. */
-  readonly cells: readonly RowCell[];
+  /** The node's row in the state column, the most important cell first, if not the usual one. */
+  readonly cells?: readonly RowCell[];
 }
 
 export interface RowCell {

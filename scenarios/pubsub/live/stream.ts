@@ -336,7 +336,7 @@ export class StreamCommentator implements Commentator {
 }
 
 /** True for the end of a `receive` that returns one of P's numbers. */
-function isNumber(event: TraceEvent): boolean {
+export function isNumber(event: TraceEvent): boolean {
   const isReceive = event.kind === 'end' && event.type === 'receive';
   return isReceive && typeof readData<{ value: unknown }>(event).value === 'number';
 }

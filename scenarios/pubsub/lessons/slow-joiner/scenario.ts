@@ -4,6 +4,7 @@
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
 import type { CommentedOptions } from '../../../../sim-core/run/live/captions/commentator.ts';
+import { readStreamRows } from '../../live/rows.ts';
 import { StreamCommentator } from '../../live/stream.ts';
 import { LAST_IS_HEARD } from '../../protocol/claims/claim-words.ts';
 import {
@@ -104,7 +105,10 @@ function buildCluster(
   );
   const moral = 'both subscriptions had reached P before it published the first';
   const stream = { subscribers, news: size.news, moral, forbidsGaps: true };
-  const live: CommentedOptions = { comment: () => new StreamCommentator(stream) };
+  const live: CommentedOptions = {
+    comment: () => new StreamCommentator(stream),
+    read: readStreamRows,
+  };
   return {
     nodes: [
       ...subscriberNodes.slice(0, 1),

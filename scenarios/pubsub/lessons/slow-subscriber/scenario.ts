@@ -4,6 +4,7 @@
  */
 import { ms, type Micros } from '../../../../sim-core/base/time.ts';
 import type { CommentedOptions } from '../../../../sim-core/run/live/captions/commentator.ts';
+import { readStreamRows } from '../../live/rows.ts';
 import { StreamCommentator } from '../../live/stream.ts';
 import { publisher, subscriber, type Handshake } from '../../protocol/index.ts';
 import {
@@ -98,7 +99,10 @@ function buildCluster(variant: string, { subscribers, news, gap, mark, work }: S
     .toReversed();
   const moral = onCredit ? 'P kept each message until they asked for it' : '';
   const stream = { subscribers, news, moral, isOnCredit: onCredit, isBurst: gap === 0 };
-  const live: CommentedOptions = { comment: () => new StreamCommentator(stream) };
+  const live: CommentedOptions = {
+    comment: () => new StreamCommentator(stream),
+    read: readStreamRows,
+  };
   return {
     nodes: [a, publisherNode, b].filter((node) => node !== undefined),
     network: reliableNetwork,

@@ -57,13 +57,13 @@ test.each([
     'classics/paxos retries-at-once: 21.625, pause A1, 150',
     'No value is chosen yet: P1 and P2 keep outbidding each other.',
     'They have reached ballot 6.',
-    'the proposers are duelling',
+    'The proposers are duelling',
   ],
   [
     'classics/paxos random-backoff: crash A1, crash A2, 400',
     'No value is chosen, and no proposer can get a majority.',
     'A1 and A2 are down.',
-    'no value is chosen',
+    'No value is chosen',
   ],
   [
     'classics/paxos proposes-its-own-value: 400',
@@ -81,7 +81,7 @@ test.each([
     'classics/quorums write-back: 200, crash R1, read, drop reader R2, 400',
     'A read is stuck: it has 1 reply, and needs 2.',
     'R1 is down. You dropped a message from the reader to R2.',
-    'the read is stuck',
+    'The read is stuck',
   ],
   [
     'locks/lease lease: 600',

@@ -1,6 +1,7 @@
 /** Outcomes and their causes, as the commentators of several lessons word them. */
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import { getFields } from '../../../../sim-core/base/text/fields.ts';
+import { capitalise } from '../../../../sim-core/base/text/format.ts';
 import type { PartReading } from '../../../../sim-core/kernel/events/recorder.ts';
 import {
   MAX_OUTCOME_LENGTH,
@@ -21,7 +22,7 @@ export function toOutcome(text: string, clauses: readonly string[], stall = ''):
     const longer = `${kept} ${sentence}`.trim();
     return longer.length <= MAX_OUTCOME_LENGTH ? longer : kept;
   }, '');
-  return { text: toSentence(text), reason, ...(stall && { stall }) };
+  return { text: toSentence(text), reason, ...(stall && { stall: capitalise(stall) }) };
 }
 
 /** Tells an event. The clauses must stay true, so they are in the past tense or state a rule. */

@@ -54,6 +54,15 @@ it.each([
   expect(readRows(player, unwrap(player.look(player.view.ends, 0)))[node]).toBe(text);
 });
 
+it('labels each node of a stream with its count', () => {
+  const { rows } = unwrap(startLive(findScenario('pubsub/slow-subscriber')).finish()).status;
+  expect(rows).toEqual({
+    A: { label: 'received 20' },
+    P: { label: 'published 20' },
+    B: { label: 'received 12' },
+  });
+});
+
 it('shows no holder or waiter once all have released the lock', () => {
   const player = startLive(findScenario('locks/double-promote'));
   expect(readRows(player, unwrap(player.finish())).process).not.toMatch(/hold|wait/);

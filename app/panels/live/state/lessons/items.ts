@@ -56,7 +56,7 @@ export function listItems(source: NodeSource): StateCell[] {
 /** Returns null unless the lesson has worded the node's state itself. */
 function listOwnItems(source: NodeSource): StateCell[] | null {
   const row = getWindow(source.run.trace)?.view.status.rows?.[source.node.name];
-  const cells = row?.cells.map((cell) =>
+  const cells = row?.cells?.map((cell) =>
     cell.color === 'unknown' ? { ...cell, ...WAITING } : cell,
   );
   const calls = listCalls(source);
