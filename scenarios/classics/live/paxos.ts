@@ -17,6 +17,7 @@ import {
   toOutcome,
   toStep,
 } from '../../shared/live/captions/outcomes.ts';
+import { withVerb } from '../../shared/live/captions/phrases.ts';
 import { nameValue, readLabel } from './words.ts';
 
 export interface Proposal {
@@ -90,7 +91,7 @@ export class PaxosCommentator implements Commentator {
 
   summarise(scene: Scene): Outcome {
     const [choice, second] = this.choices;
-    if (second) return this.summariseChoices();
+    if (second) return this.summariseChoices(this.findUnfinished(scene).stall);
     if (choice) return this.summariseChoice(choice, scene);
     if (this.isDuel(scene))
       return toOutcome(
@@ -215,7 +216,7 @@ export class PaxosCommentator implements Commentator {
     return tellViolation(event, 'agreement', toStep(this.summariseChoices()));
   }
 
-  private summariseChoices(): Outcome {
+  private summariseChoices(stall = ''): Outcome {
     const { choices } = this;
     const [first, last] = [...choices.slice(0, 1), ...choices.slice(-1)].map(
       ({ value, ballot }) => `${nameValue(value)} in ballot ${ballot}`,
@@ -225,26 +226,38 @@ export class PaxosCommentator implements Commentator {
         ? `two values were chosen: ${first}, and ${last}`
         : `yet another value was chosen: ${last}`;
     const events = choices.flatMap(({ votes }) => votes.map(({ index }) => index));
-    return { ...toOutcome(text, [this.cause, 'that breaks agreement']), events };
+    return { ...toOutcome(text, [this.cause, 'that breaks agreement'], stall), events };
   }
 
   private summariseChoice(choice: Choice, scene: Scene): Outcome {
     const text = `the value ${nameValue(choice.value)} is chosen`;
     const events = choice.votes.map(({ index }) => index);
+    const { stall, obstacles } = this.findUnfinished(scene);
+    if (!stall)
+      return { ...toOutcome(text, [describeVotes(choice), ...listFaults(scene)]), events };
+    const clauses = [...obstacles, describeVotes(choice)];
+    return { ...toOutcome(`${text}, but ${stall}`, clauses, stall), events };
+  }
+
+  /** Finds the proposers that go on after a value is chosen, and cannot learn of it. */
+  private findUnfinished(scene: Scene): { stall: string; obstacles: string[] } {
+    const trying = this.proposers.filter((node) => {
+      const { isDone, requests = [] } = readProposer(node, scene);
+      const canTry = scene.getStatus(node) === 'up' && this.hasBallots(node, scene);
+      return requests.length > 0 || (!isDone && canTry);
+    });
+    if (trying.length > 1 && this.isOutbidding(scene))
+      return {
+        stall: 'P1 and P2 have not finished',
+        obstacles: ['they keep outbidding each other'],
+      };
     const findObstacles = (node: NodeId) => [
       ...listProposerObstacles(node, scene),
       ...listOutages(scene, ['learner'], node),
     ];
-    const stuck = this.proposers.filter((node) => {
-      const { isDone, requests = [] } = readProposer(node, scene);
-      const isTrying = !isDone && scene.getStatus(node) === 'up' && this.hasBallots(node, scene);
-      return (requests.length > 0 || isTrying) && findObstacles(node).length > 0;
-    });
-    if (stuck.length === 0)
-      return { ...toOutcome(text, [describeVotes(choice), ...listFaults(scene)]), events };
-    const stall = `${formatList(stuck)} ${stuck.length > 1 ? 'have' : 'has'} not finished`;
-    const clauses = [...stuck.flatMap(findObstacles), describeVotes(choice)];
-    return { ...toOutcome(`${text}, but ${stall}`, clauses, stall), events };
+    const stuck = trying.filter((node) => findObstacles(node).length > 0);
+    const stall = stuck.length > 0 ? `${withVerb(stuck, 'has', 'have')} not finished` : '';
+    return { stall, obstacles: stuck.flatMap(findObstacles) };
   }
 
   private explainNoChoice(scene: Scene): string[] {
@@ -273,8 +286,12 @@ export class PaxosCommentator implements Commentator {
     return this.proposers.every((node) => listProposerObstacles(node, scene).length > 0);
   }
 
-  /** True if both proposers can go on, and each has just had a ballot rejected. */
   private isDuel(scene: Scene): boolean {
+    return this.choices.length === 0 && this.isOutbidding(scene);
+  }
+
+  /** True if both proposers can go on, and each has just had a ballot rejected. */
+  private isOutbidding(scene: Scene): boolean {
     const duellists = this.proposers.filter((node) => {
       const { number = 0 } = this.latest.get(node) ?? {};
       const isRejected = [number, number - 2].some((one) => this.ballots.get(one)?.rejecter);
@@ -282,7 +299,7 @@ export class PaxosCommentator implements Commentator {
         this.hasBallots(node, scene) && listProposerObstacles(node, scene).length === 0;
       return isRejected && isAble;
     });
-    return duellists.length > 1 && this.choices.length === 0;
+    return duellists.length > 1;
   }
 
   private hasBallots(node: NodeId, scene: Scene): boolean {

@@ -251,9 +251,10 @@ function listObstacles({ begin: { node: client }, round }: Operation, scene: Sce
   });
   const others = missing.flatMap((node) => {
     if (absent.includes(node)) return [];
-    const held = scene.held.find(
-      (one) => one.request === round.request && isBetween(one, node, client),
-    );
+    // The links are FIFO, so a held message also stops the later ones.
+    const held = scene.held.find((one) => {
+      return isBetween(one, node, client) && (one.node === node || !round.asked.has(node));
+    });
     return round.losses.get(node) ?? (held ? describeHold(held) : []);
   });
   const isShort = REPLICAS.length - absent.length - others.length < round.needed;

@@ -84,6 +84,12 @@ test.each([
     'The read is stuck',
   ],
   [
+    'classics/quorums write-back: hold reader R3, 200, crash R1, read, 400',
+    'A read is stuck: it has 1 reply, and needs 2.',
+    'You hold a message from the reader to R3.',
+    'The read is stuck',
+  ],
+  [
     'locks/lease lease: 600',
     'The count is 1 after 2 adds: an update was lost.',
     'A’s lease expired while A was paused.',

@@ -55,10 +55,14 @@ function hasMajority(past: LessonPast, node: string): boolean {
   return getStatus(past, node) === 'up' && reached.length > 1;
 }
 
-function isDuel(past: LessonPast): boolean {
+function isOutbidding(past: LessonPast): boolean {
   const isRival = (peer: string) =>
     hasMajority(past, peer) && past.has('send', { type: 'reject', peer });
-  return listChosen(past).length === 0 && isRival('P1') && isRival('P2');
+  return isRival('P1') && isRival('P2');
+}
+
+function isDuel(past: LessonPast): boolean {
+  return listChosen(past).length === 0 && isOutbidding(past);
 }
 
 function listProposers(past: LessonPast): string[] {
@@ -118,6 +122,7 @@ export const PAXOS_SENTENCES: readonly Sentence[] = [
   }),
   says('no value (?:is chosen yet|was chosen in time)', (past) => listChosen(past).length === 0),
   says('no value is chosen yet: P1 and P2 keep outbidding each other', isDuel),
+  says('they keep outbidding each other', isOutbidding),
   says('they have reached ballot #', isHighest),
   says('P1 and P2 kept outbidding each other, up to ballot #', (past, words) => {
     return isDuel(past) && isHighest(past, words);
