@@ -17,7 +17,7 @@ import { demandForArrows, demandForLaneText, demandForSteps } from './demands.ts
 import { demandForDrawings, demandForCaptions, MAX_DRAWINGS, selectLeanTexts } from './demands.ts';
 import { demandForFinalValues, findFinalEvent } from './final-values.ts';
 import { findImpliedMessages, findKeyMessages, findOwnMessages } from './key-messages.ts';
-import { findFirstAttempts, findLastChanges, findLaterResults } from './related.ts';
+import { findFirstAttempts, findLastChanges, findLaterResults, findOpenResult } from './related.ts';
 import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
 import { demandForSelection, listSpans } from './selection-demands.ts';
@@ -73,7 +73,7 @@ const CROWDED_EASE = 0.43;
 /** Context is added only while the demands are met by this factor. */
 const CONTEXT_EASE = 1.25;
 /** Context may bring this many more client operations into the window. */
-const MAX_CONTEXT_CALLS = 4;
+const MAX_CONTEXT_CALLS = 2;
 /** Context is added only while the figure has at most this many arrows. */
 const MAX_WITH_CONTEXT = 16;
 const MARGIN_WIDTH = { before: 30, after: 50 } as const;
@@ -112,6 +112,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const spare = countSpareArrows(traceIndex, options, window, told.length);
   const outside = arrows.filter((arrow) => !isWithin(arrow, window));
   const stepTimes = told.map(getTime);
+  const isCramped = computeEase({ demands: all, window: story, width }) < 1;
   const plan = (isLean: boolean): Figure => {
     const selection = selectOverview(traceIndex, options, { window, key, spare, isLean });
     const front = listSpans(traceIndex, selection.near);
@@ -119,7 +120,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     const ends = listEnds([...front, ...listSpans(traceIndex, selection.faint)]);
     const times = new Set([...told, ...ends].map((event) => trace.at(event)));
     const drawn = steps.map(({ event }) => event).filter((event) => times.has(trace.at(event)));
-    const rank = isLean ? 'margin' : 'text';
+    const rank = isLean || (isCramped && !isStepwise) ? 'margin' : 'text';
     const demands: Demand[] = [
       ...keepApart(drawn),
       ...(isLean ? selectLeanTexts(texts, stepTimes) : texts),
@@ -236,6 +237,7 @@ function outlineStory(
     anchors.push(...findLaterResults(traceIndex, options, Math.max(...anchors), lacksRace));
   }
   if (events.length === 0) {
+    anchors.push(...findOpenResult(traceIndex, options, steps.at(-1)?.event ?? -1));
     anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
   }
   anchors.push(...listBroadcastEnds(traceIndex, keyMessages, anchors));

@@ -79,3 +79,21 @@ export function findLaterResults(
     .filter((one) => areFew || calls.find(({ lane }) => lane === one.lane) === one)
     .map(({ ended }) => ended);
 }
+
+/** Returns the success of the call in which a story's last step falls, if that comes soon. */
+export function findOpenResult(
+  traceIndex: TraceIndex,
+  options: DiagramOptions | null,
+  last: number,
+): number[] {
+  const { trace, spans } = traceIndex;
+  const call = spans.operations.find(({ lane, begun, ended, outcome }) => {
+    return begun < last && last < ended && lane === trace.lane(last) && outcome === 'ok';
+  });
+  if (!call || trace.data.isStepwise) return [];
+  const between = getFolding(traceIndex, options).intervals.count(
+    trace.at(last),
+    trace.at(call.ended),
+  );
+  return between <= MAX_LATER.messages ? [call.ended] : [];
+}
