@@ -234,7 +234,7 @@ it('folds a figure of thousands of events', () => {
     'AppendEntries',
     200,
   ]);
-  expect(draw(run).leftOut).toMatch(/^\d+ messages folded[^;]*$/);
+  expect(draw(run).leftOut).toMatch(/^[\d,]+ messages folded[^;]*$/);
 });
 
 it('opens on the edit that prevents something from ever happening', () => {

@@ -237,7 +237,9 @@ function outlineStory(
     anchors.push(...findLaterResults(traceIndex, options, Math.max(...anchors), lacksRace));
   }
   if (events.length === 0) {
-    anchors.push(...findOpenResult(traceIndex, options, steps.at(-1)?.event ?? -1));
+    const results = findOpenResult(traceIndex, options, steps.at(-1)?.event ?? -1);
+    anchors.push(...results);
+    implied.push(...results.flatMap((event) => findKeyMessages(traceIndex, event)));
     anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
   }
   anchors.push(...listBroadcastEnds(traceIndex, keyMessages, anchors));

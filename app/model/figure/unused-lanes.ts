@@ -19,7 +19,7 @@ interface Content {
 }
 
 /** With so few lanes there is room for an idle client, which a step may name. */
-const MAX_ROOMY = 5;
+const MAX_ROOMY = 7;
 
 export function listUnusedLanes(traceIndex: TraceIndex, content: Content): readonly number[] {
   const { trace, spans, outages } = traceIndex;

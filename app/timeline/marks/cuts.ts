@@ -12,6 +12,8 @@ import { contains, line } from '../../model/canvas/geometry.ts';
 import type { Box, Label, Point } from '../../model/canvas/geometry.ts';
 import { findFirst, LINE_HEIGHT } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import { getFocus } from '../plot/focus.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getLaneCuts, type LaneCut } from '../plot/lane-cuts.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
@@ -43,9 +45,13 @@ export const cuts = {
     const all = getLaneCuts(drawing);
     // A recording's lanes have no room for text, so its caption line names the partitions.
     const hasLabels = furniture === 'whole' && plot.partitionCaption === null;
+    const isBusy =
+      all.length > MAX_LEAN_LABELS &&
+      getFigure(drawing.traceIndex.trace)?.isLean &&
+      getFocus(drawing).isFigure;
     return all.map((cut, index) => {
       const mark = layOutCut(drawing, cut);
-      const isNamed = hasLabels && index >= all.length - MAX_LABELS;
+      const isNamed = hasLabels && (isBusy ? index === 0 : index >= all.length - MAX_LABELS);
       return isNamed ? { ...mark, label: placeLabel(drawing, mark) } : mark;
     });
   },
@@ -91,6 +97,8 @@ export const cuts = {
 const MARGIN = 4;
 /** Further labels would leave no room for those of the messages. The latest cuts have them. */
 const MAX_LABELS = 12;
+/** A lean figure with more cuts names only the first. The posts show the links of the others. */
+const MAX_LEAN_LABELS = 4;
 /** How far a label may outrun its bracket. */
 const OVERHANG = 220;
 const LIVE_INSET = 26;

@@ -156,6 +156,7 @@ export const lesson: Lesson = {
           text: prose`The third job, *{value}*, is also stored in a version of its own, and is sent
             to the scheduler.`,
           label: 'Three jobs, three versions',
+          messages: [1, 2, 3].map((nth) => ({ kind: 'deliver', node: 'scheduler', nth })),
         },
       ],
       otherwise: prose`No job was lost in a merge this time. A single user who waits for each

@@ -188,6 +188,12 @@ export const lesson: Lesson = {
             overwrites its own write.`,
           label: `${client} rewrites its own price`,
         })),
+        {
+          when: { kind: 'end', node: 'till', nth: 2 },
+          text: 'The till has asked for both entries.',
+          label: 'The till reads the prices',
+          isContext: true,
+        },
       ],
       otherwise: 'No reply was lost in this run.',
     },

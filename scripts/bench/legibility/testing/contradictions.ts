@@ -103,7 +103,8 @@ export function listMissingSubjects(run: OpenRun, diagram: Diagram): string[] {
   const violation = verdicts.find(({ tone }) => tone === 'violated');
   const texts = [
     ...told.flatMap(({ text, label = '' }) => [text, label]),
-    run.lesson.question,
+    // An edited story is about its edits.
+    run.spec.interventions.length === 0 ? run.lesson.question : '',
     explainNoRace(run) ?? '',
     violation?.sentence ?? '',
   ];
