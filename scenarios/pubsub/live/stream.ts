@@ -22,7 +22,7 @@ import { isFull } from '../../shared/zeromq/pipe.ts';
 import { getMarks, type Socket } from '../../shared/zeromq/socket.ts';
 import { formatRange } from '../protocol/nodes/delivery-record.ts';
 
-export interface StreamOptions {
+interface StreamOptions {
   readonly subscribers: readonly NodeId[];
   /** The number of messages that P publishes. */
   readonly news: number;

@@ -14,7 +14,7 @@ import { isSeparated, nameNode } from '../../../../sim-core/run/live/captions/no
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { toSentence, withVerb } from './phrases.ts';
 
-export type Tense = 'present' | 'past';
+type Tense = 'present' | 'past';
 
 /** Makes a sentence of each clause. The reason leaves out the clauses that do not fit. */
 export function toOutcome(text: string, clauses: readonly string[], stall = ''): Outcome {

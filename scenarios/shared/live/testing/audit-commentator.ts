@@ -26,7 +26,7 @@ interface Comment {
   readonly outcome: Outcome | null;
 }
 
-export interface Overheard {
+interface Overheard {
   /** The scenario to play. Its commentator is asked for a summary after every instant. */
   readonly scenario: Scenario;
   readonly comments: ReadonlyMap<Micros, Comment>;
