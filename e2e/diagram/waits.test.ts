@@ -48,7 +48,9 @@ test('a paused holder overwrites a newer value, and a fencing token prevents it'
   await open(page, LEASE);
   const story = page.getByRole('complementary', { name: 'Story' });
   await expect(story).toContainText('which holds the lock, is paused');
-  await expect(story).toContainText('A overwrote an update to file without reading it.');
+  await expect(story).toContainText(
+    'A overwrote an update to file without reading it: it replaced 1 with 1',
+  );
   await expect(story).toContainText('A wrote after B, which got the lock later.');
 
   await chooseVariant(page, 'fencing tokens, reads and writes');

@@ -55,6 +55,6 @@ test('a stuck run says so in its caption and its header, until it is repaired', 
   await open(page, writeLink({ spec, view: { screen: 'live' } }));
   await expect(caption(page)).toContainText('are stuck. A partition holds');
   await expect(button(page, 'Verdict: 2 calls are stuck')).toBeVisible();
-  await press(page, 'Next: heal the partition');
+  await button(page, 'Next: heal the partition').click();
   await expect(button(page, 'Verdict: No violation so far')).toBeVisible();
 });

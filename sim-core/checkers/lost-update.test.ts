@@ -18,7 +18,7 @@ function reads(who: string, version: number, key = 'x'): EventBuilder {
 }
 
 function writes(who: string, version: number, key = 'x'): EventBuilder {
-  const data = { store: 'file', key, version, value: 0 };
+  const data = { store: 'file', key, version, value: who };
   return event('fact', { type: 'committed', request: `${who}#1`, data });
 }
 
@@ -27,7 +27,7 @@ describe('an update', () => {
     const story = [reads('A', 1), reads('B', 1), writes('A', 2), writes('B', 3)];
     expect(verdict(story)).toEqual({
       outcome: 'violated',
-      sentence: 'B overwrote an update to x without reading it.',
+      sentence: 'B overwrote an update to x without reading it: it replaced A with B.',
       witness: [1, 2, 3],
       premises: 2,
     });

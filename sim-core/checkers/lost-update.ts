@@ -7,7 +7,9 @@
  *     B        read 10 ── write 11       two updates, of which only one survives
  */
 import { count } from '../base/text/format.ts';
+import type { Json } from '../base/json.ts';
 import type { TraceEvent } from '../trace/event.ts';
+import { formatWords } from '../trace/words/values.ts';
 import {
   holds,
   keepFirst,
@@ -35,7 +37,7 @@ export function lostUpdate(info: ClaimInfo): Claim {
     monitor(onBreach) {
       /** The last read by client and key, and the last write by key. */
       const reads = new Map<string, VersionSighting>();
-      const writes = new Map<string, VersionSighting>();
+      const writes = new Map<string, VersionSighting & { readonly value: Json }>();
       let updates = 0;
       let violation: Judgement | null = null;
       return {
@@ -47,17 +49,19 @@ export function lostUpdate(info: ClaimInfo): Claim {
           }
           const commit = readFact(event, 'committed');
           if (!commit) return;
-          const { key, version } = commit;
+          const { key, version, value } = commit;
           const basis = reads.get(`${client} ${key}`);
           const before = writes.get(key);
-          writes.set(key, { version, event: event.index });
+          writes.set(key, { version, value, event: event.index });
           if (client === '') return;
           // A client knows the version that it wrote itself.
           reads.set(`${client} ${key}`, { version, event: event.index });
           if (!basis) return;
           updates++;
           if (basis.version === version - 1) return;
-          const sentence = `${client} overwrote an update to ${key} without reading it.`;
+          const lost = `${client} overwrote an update to ${key} without reading it`;
+          const change = before && `${formatWords(before.value)} with ${formatWords(value)}`;
+          const sentence = change ? `${lost}: it replaced ${change}.` : `${lost}.`;
           const witness = [basis.event, ...(before ? [before.event] : []), event.index];
           violation = keepFirst(violation, violated(sentence, witness), onBreach);
         },

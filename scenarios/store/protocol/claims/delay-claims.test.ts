@@ -17,7 +17,7 @@ describe('a client that buys', () => {
     const story = [sees, another, commits('A#2', 'offer=sold at 501', 3)];
     expect(judgeEvents(actedOnAnOldPrice(), story)).toEqual({
       outcome: 'violated',
-      sentence: 'The price changed after A read it, and before it bought.',
+      sentence: 'The price changed to 502 after A read it, and before it bought.',
       witness: [0, 1, 2],
       premises: 2,
     });

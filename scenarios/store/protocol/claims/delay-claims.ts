@@ -22,9 +22,10 @@ export function actedOnAnOldPrice(): Claim {
     const stale = losses.filter(
       ({ isAba, value, overwritten }) => !isAba && value !== formatSale(String(overwritten)),
     );
-    const first = reportFirst(stale, onBreach, ({ writer, witness }) =>
-      violated(`The price changed after ${writer} read it, and before it bought.`, witness, writes),
-    );
+    const first = reportFirst(stale, onBreach, ({ writer, witness, overwritten }) => {
+      const change = `The price changed to ${String(overwritten)} after ${writer} read it`;
+      return violated(`${change}, and before it bought.`, witness, writes);
+    });
     return first ?? holds(`${count(writes, 'write')}, none at a stale price.`, writes);
   });
 }

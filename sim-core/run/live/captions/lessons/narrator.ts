@@ -255,7 +255,7 @@ class LessonNarrator implements ScriptNarrator {
     const sorted = breaches.toSorted((a, b) => isExplained(a) - isExplained(b));
     // A longer line would replace the headline, without saying what is violated.
     const brief = lines.findLast(({ text }) => keepSentences(text) === text);
-    return sorted.flatMap((verdict): Draft[] => {
+    const drafts = sorted.flatMap((verdict): Draft[] => {
       const draft = told.find(
         ({ claim, events }) => claim === verdict.claim && events === verdict.witness,
       );
@@ -268,6 +268,7 @@ class LessonNarrator implements ScriptNarrator {
       const finding = fitFinding(draft, explainFinding(draft, verdict, line, this.telling));
       return [line ? { ...finding, isBeat: true } : finding];
     });
+    return drafts.sort((a, b) => Number(a.isBeat ?? 0) - Number(b.isBeat ?? 0));
   }
 
   private tellLine({ event, text: sentence, label, title }: ScriptLine): Draft {

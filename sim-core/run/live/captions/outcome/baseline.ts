@@ -1,4 +1,4 @@
-/** The run without the user's edits. It shows what they have cost, and what they have not caused. */
+/** The run without the user's edits. It shows what they have cost, and what they have not. */
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { Lesson } from '../../../../lesson/lesson.ts';
 import { isObservationIn } from '../../../../lesson/observation.ts';

@@ -85,7 +85,7 @@ export class Outcomes {
     }
   }
 
-  /** Returns the outcome if it stands and has changed, or becomes due before the run's next instant. */
+  /** Returns the outcome if it stands and has changed, or becomes due before the next instant. */
   plan(instant: Instant): TimedOutcome | null {
     const { now, next, isAtRest } = instant;
     if (this.isStanding) {

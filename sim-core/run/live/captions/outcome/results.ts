@@ -41,7 +41,8 @@ export function listLosses(ledger: Ledger, telling: Telling): Statement[] {
   const failed = [...ledger.results.values()].filter(({ end }) => end?.why !== 'ok');
   const overflows = [...ledger.overflows.values()].map(({ count: drops, last }) => {
     const { to = '' } = getFields(last.data);
-    const messages = `${count(drops, 'message')}${to === '' ? '' : ` for ${nameNode(String(to).replace(/\/.*/, ''))}`}`;
+    const [receiver] = String(to).split('/');
+    const messages = `${count(drops, 'message')}${receiver ? ` for ${nameNode(receiver)}` : ''}`;
     const text = `${nameNode(last.node)} dropped ${messages}, because a queue was full.`;
     return { text, events: [last.index] };
   });

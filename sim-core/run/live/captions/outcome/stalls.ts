@@ -78,7 +78,7 @@ export function findScriptWaits(
   return first ? { ...first, details: details.slice(0, 2), stall } : null;
 }
 
-/** True if the awaited message has been stopped, or the node has begun an exchange that needs it. */
+/** True if the awaited message has been stopped, or the node has begun an exchange for it. */
 function isBlocked(node: string, wait: Fields, types: readonly string[], ledger: Ledger): boolean {
   if ('callId' in wait || Object.keys(getFields(wait['received'] ?? null)).length > 0) return true;
   if (ledger.stops.all.some(({ last }) => last.node === node && types.includes(last.type)))
@@ -131,8 +131,8 @@ function describeMinority(ledger: Ledger, telling: Telling): Statement[] {
   });
   const reached = members.filter(({ name }) => telling.scene.canReach(node, name)).length;
   if (2 * reached > members.length) return [];
-  const text = `The leader, ${nameNode(node)}, reaches only ${reached} of ${members.length} servers.`;
-  return [{ text, events: [] }];
+  const share = `${reached} of ${members.length} servers`;
+  return [{ text: `The leader, ${nameNode(node)}, reaches only ${share}.`, events: [] }];
 }
 
 function nameCalls(calls: readonly Call[], telling: Telling): string {
@@ -181,7 +181,8 @@ function findFailedElections(ledger: Ledger, { scene, guide }: Telling): Finding
   if (!first || tries < MIN_CANDIDACIES || ledger.findLeader()) return null;
   const term = Math.max(...candidates.map(({ data }) => Number(getFields(data)['term'])));
   const names = nameNodes(candidates.map(({ node }) => node).sort());
-  const text = `${names} stood for election without winning, up to ${getTermName(guide, first.node)} ${term}.`;
+  const latest = `${getTermName(guide, first.node)} ${term}`;
+  const text = `${names} stood for election without winning, up to ${latest}.`;
   return {
     text: 'No leader is elected.',
     events: [],
