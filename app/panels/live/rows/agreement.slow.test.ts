@@ -49,6 +49,17 @@ it.each(LESSONS)('$id agrees with its run', ({ id, scenario }) => {
   expect(checkScreens(scenario, id.length, false)).toEqual([]);
 });
 
+it.each([
+  ['pubsub/slow-subscriber', 'drop', 1],
+  ['locks/readers-writer', 'none', 6],
+  ['proxy/fast-worker', 'count', 3],
+])('%s agrees with its run after its script', (id, variant, seed) => {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id);
+  const player = startLive(scenario, { variant, seed });
+  unwrap(player.advance(player.setup.scriptEnds));
+  expect(listDisagreements(player)).toEqual([]);
+});
+
 it.each(chooseShare('first elections', range(1, 65)))('opens on five logs with seed %i', (seed) => {
   const texts = look(play('raft', [], { seed })).arrows.flatMap(({ label }) => label?.text ?? []);
   expect(texts.findLast((text) => /on \d/.test(text))).toMatch(/on 5 of 5$/);
