@@ -3,7 +3,7 @@ import { bisector, greatest, group } from 'd3-array';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { TimeView } from '../axis/view.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { computeLabels } from './message-labels.ts';
+import { computeLabels, getLabelsOfMessage } from './message-labels.ts';
 import { getExchanges, isBroadcast, type Message } from './fold/exchanges.ts';
 import { overlaps } from './fold/overview.ts';
 import { formatTimes } from '../../../sim-core/base/text/format.ts';
@@ -69,6 +69,9 @@ export function countRepeats(
     const share = span.fate === 'lost' &&
       lost < times &&
       times <= MAX_READ && { note: `${lost} of ${times} lost` };
+    // Ten entries that share a short label are not one entry that was sent ten times.
+    const texts = new Set(sends.map((one) => getLabelsOfMessage(trace, one.span.sent).texts[0]));
+    if (texts.size > 1 && !share && series !== message.series) continue;
     // The count includes the drawn repeats. A broadcast's count is per receiver, and is no total.
     const isDrawnAgain = drawn.some((one) => one !== message && sends.includes(one));
     const total = isDrawnAgain && !isBroadcast(message) && { note: `${times} in all` };

@@ -39,7 +39,14 @@ export const arrivals = {
       ...[...holds, ...blocks].map(({ interval }) => interval.event),
       ...getBars(drawing).flatMap(({ begun, ended }) => [begun, ended]),
     ];
-    const inputs = new Set(changes.map((event) => folding.handlings[event] ?? -1));
+    // A call between two threads' lanes arrives within a handling.
+    const findInput = (event: number): number =>
+      event < 0 || event === folding.handlings[event] || folding.find(event)?.span.until === event
+        ? event
+        : findInput(drawing.traceIndex.trace.cause(event));
+    const inputs = new Set(
+      changes.flatMap((one) => [findInput(one), folding.handlings[one] ?? -1]),
+    );
     for (const { until } of waits.layOut(drawing)) inputs.delete(until);
     const latest = new Map<number, number>();
     return [...inputs]

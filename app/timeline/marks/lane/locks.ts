@@ -55,6 +55,7 @@ export const holdings = {
       const queueing = resources.queueings[number];
       return queueing ? (layOutWait(drawing, queueing) ?? []) : [];
     });
+    for (const box of queue) drawing.placer.block(box);
     return { holdings: held, queue };
   },
 

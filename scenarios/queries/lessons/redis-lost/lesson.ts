@@ -89,6 +89,7 @@ export const lesson: Lesson = {
   seed: 16,
   parameters: [],
   picture: {
+    lanes: { copy: 'replica' },
     messages: ['EVAL', 'SELECT', 'CREATE TABLE', 'COMMIT'],
     holds: [{ name: 'Q', part: 'redis', path: ['db', 'Q-state', 'value'] }],
   },
