@@ -93,7 +93,11 @@ function listCounted(traceIndex: TraceIndex, message: Message): readonly Message
   const id = trace.requestNumber(span.sent);
   const isTry = (one: Message): boolean => trace.requestNumber(one.span.sent) === id;
   if (id > 0 && series.length > 1 && isTry(series[0]!) && isTry(series.at(-1)!)) return series;
-  const getLink = (sent: number): number => place[sent]! * places.length + peer[sent]!;
+  // A message joins two lanes, and a call two threads.
+  const getLink = (sent: number): number =>
+    trace.kind(sent) === 'call'
+      ? -1 - place[sent]! * places.length - peer[sent]!
+      : trace.lane(sent) * places.length + trace.peerLane(sent);
   const labels = new Map<number, string | undefined>();
   const getLabel = ({ span: { sent } }: Message): string | undefined =>
     memoize(labels, detail[sent]! * types.length + type[sent]!, () =>

@@ -2,6 +2,7 @@
  * Contradictions between a laid-out figure and its run. The checks read the trace and the texts on
  * the screen, and not the choices by which the figure was made.
  */
+import type { Box } from '../../../../app/model/canvas/geometry.ts';
 import { getLabelsOfMessage } from '../../../../app/model/figure/message-labels.ts';
 import { getDiagramSettings } from '../../../../app/model/run/diagram-settings.ts';
 import type { OpenRun } from '../../../../app/model/run/open-run.ts';
@@ -71,14 +72,18 @@ export function listUncausedChanges(run: OpenRun, diagram: Diagram): string[] {
   const { trace, spans } = run;
   const { held, bands, bars, arrows, waits, arrivals, plot } = diagram.scene;
   const traceIndex = getTraceIndex(trace, spans);
-  const isDrawn = (step: number): boolean =>
-    [...held, ...bands].some(({ left, top, bottom }) => {
-      const y = plot.rowOf(step)?.y ?? -1;
-      return Math.abs(left - plot.xOf(step)) < 0.01 && top < y && y < bottom;
-    });
-  const { stays } = getLaneValues(traceIndex, getDiagramSettings(run));
+  const listDrawn = (intervals: readonly { step: number }[], boxes: readonly Box[]): number[] =>
+    intervals
+      .map(({ step }) => step)
+      .filter((step) => {
+        const y = plot.rowOf(step)?.y ?? -1;
+        return boxes.some(({ left, top, bottom }) => {
+          return Math.abs(left - plot.xOf(step)) < 0.01 && top < y && y < bottom;
+        });
+      });
   const changes = [
-    ...[...stays, ...traceIndex.states].map(({ step }) => step).filter(isDrawn),
+    ...listDrawn(getLaneValues(traceIndex, getDiagramSettings(run)).stays, held),
+    ...listDrawn(traceIndex.states, bands),
     ...bars.flatMap(({ begun, ended }) => [begun, ended]),
   ];
   const isAt = (mark: number, cause: number, reach: number): boolean =>
