@@ -57,7 +57,9 @@ export function countRepeats(
     const shown = isOwn
       ? broadcast.filter((one) => drawn.includes(one) && listInView(one).some(isFolded))
       : [message];
-    if (greatest(shown, (one) => findInView(one).times) !== message) continue;
+    const losses = shown.filter((one) => one.span.fate === 'lost');
+    const rivals = losses.length > 0 ? losses : shown;
+    if (greatest(rivals, (one) => findInView(one).times) !== message) continue;
     const to = isOwn ? trace.nodes[trace.peerLane(span.sent)]?.name : null;
     const isRedirected = sends.some(
       (one) => trace.peerLane(one.span.sent) !== trace.peerLane(span.sent),
