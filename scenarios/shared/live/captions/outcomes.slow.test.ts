@@ -54,6 +54,13 @@ test('a repair withdraws the outcome, and Finish keeps one that still stands', (
   expect(read(finished)).toMatch(/^2 calls are stuck: Finished/);
 });
 
+test('a held message that a crash loses is no longer held', () => {
+  const player = play('queries/ask-the-database', 'look-for-the-table', 1, [0, 'isolate B']);
+  expect(read(player)).toContain('A partition holds B’s');
+  unwrap(player.act('crash B'));
+  expect(read(playOut(player))).not.toContain('holds');
+});
+
 test.each(chooseLessons(SCENARIOS, ({ lesson }) => lesson.id))(
   '$lesson.id ends with a true outcome after a lasting fault',
   (scenario) => {
@@ -63,7 +70,7 @@ test.each(chooseLessons(SCENARIOS, ({ lesson }) => lesson.id))(
       const player = startLive(scenario, { seed, variant: variants[draw(variants.length)].id });
       unwrap(player.advance(1 + draw(Math.ceil(player.setup.scriptEnds / 2))));
       const running = player.view.status.nodes.filter(({ is }) => is === 'up');
-      const line = `${['crash', 'pause'][draw(2)]} "${running[draw(running.length)].name}"`;
+      const line = `${['crash', 'pause', 'isolate'][draw(3)]} "${running[draw(running.length)].name}"`;
       unwrap(player.act(line));
       const { narration, nextAt, at } = playOut(player).view;
       const name = `seed ${seed}, ${line}: ${read(player)}`;

@@ -48,7 +48,7 @@ test('a resumed node ends the stall', () => {
     /blocked: .* P1 is paused, and has not handled/,
   );
   expect(play(commit, 'pause P1', 500, 'resume P1', 500).told).toMatch(
-    /^calm: P. recorded “decided”/,
+    /^calm: P. recorded “decided”\. P1 was paused for a time/,
   );
 });
 

@@ -60,7 +60,10 @@ export const OUTCOME_STATEMENTS: readonly Statement[] = [
   ),
   says('@ is \\w+, and has not handled “?@’s', (past, [to, from]) => isUnhandled(past, from, to)),
   says('A partition holds “?@’s .*?” to @\\.', (past, [from = '', to = '']) => {
-    return past.readNetwork().isBlocked(from, to) && isUnhandled(past, from, to);
+    const isHeld = ({ cause }: FlatEvent) =>
+      !past.has('deliver', { cause }) && !past.has('lose', { cause });
+    const delays = past.all('delay', { peer: from, node: to, why: 'partition' });
+    return past.readNetwork().isBlocked(from, to) && delays.some(isHeld);
   }),
   says('A partition dropped “?@’s .*?” to @\\.', (past, [peer, node]) => {
     return past.has('lose', { peer, node, why: 'partition' });

@@ -8,8 +8,8 @@ import type { WatchedRun } from '../../../story/beat.ts';
 import type { Call } from '../narrator.ts';
 
 export interface Baseline {
-  /** The number of calls that succeed, without the routine ones. */
-  readonly succeeded: number;
+  /** The `end` of each call that succeeds, without the routine ones. */
+  readonly successes: readonly TraceEvent[];
   /** True if the same call begins at the same time there, and never ends. */
   isLeftOpen(call: Call): boolean;
   /** True if the receiver of such a message writes back there. */
@@ -27,7 +27,7 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
   /** By link: the type of its latest message. */
   const latest = new Map<string, string>();
   const answered = new Set<string>();
-  let succeeded = 0;
+  const successes: TraceEvent[] = [];
   for (let index = 0; run && index < run.trace.length; index++) {
     const kind = run.trace.kind(index);
     if (kind !== 'begin' && kind !== 'end' && kind !== 'send') continue;
@@ -38,11 +38,11 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
       latest.set(`${node} ${peer}`, type);
     } else if (kind === 'begin') begins.set(`${node} ${n}`, at);
     else if (isLeftOpen(event)) open.add(`${node} ${type} ${begins.get(`${node} ${n}`)}`);
-    else if (why === 'ok' && !guide.steps?.routine?.includes(type)) succeeded++;
+    else if (why === 'ok' && !guide.steps?.routine?.includes(type)) successes.push(event);
   }
   const findOwn = ({ claim }: Verdict) => run?.verdicts.find((one) => one.claim === claim);
   return {
-    succeeded,
+    successes,
     isLeftOpen: ({ node, name, begin }) => open.has(`${node} ${name} ${begin.at}`),
     isAnswered: ({ node, peer, type }) => answered.has(`${node} ${peer} ${type}`),
     isShared: (verdict) => findOwn(verdict)?.sentence === verdict.sentence,

@@ -36,6 +36,8 @@ export class Ledger {
   /** By request or job: the index of its latest execution. */
   readonly executed = new Map<string, number>();
   readonly ended = { all: 0, ok: 0 };
+  /** By client and operation: the number of calls that have succeeded. */
+  readonly successes = new Map<string, number>();
   /** By node: the latest decision or belief that it has reported. The latest of all comes last. */
   readonly reports = new Map<NodeId, TraceEvent>();
   /** By node: the latest message of each type that it has received. The latest comes last. */
@@ -124,8 +126,11 @@ export class Ledger {
     const call = this.telling.scene.findCall(end);
     if (!call || this.isRoutine(call)) return;
     this.ended.all++;
-    if (end.why === 'ok') this.ended.ok++;
-    setLast(this.results, `${call.node} ${call.name}`, call);
+    const key = `${call.node} ${call.name}`;
+    setLast(this.results, key, call);
+    if (end.why !== 'ok') return;
+    this.ended.ok++;
+    this.successes.set(key, (this.successes.get(key) ?? 0) + 1);
   }
 }
 

@@ -5,6 +5,7 @@ import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import { describeOutcome } from '../../../../trace/words/outcomes.ts';
 import { getTermName } from '../../../../trace/words/term.ts';
 import { toClause } from '../../../story/beat.ts';
+import { formatPosition } from '../../../story/operations.ts';
 import type { TonedVerdict } from '../../../story/verdicts.ts';
 import { nameClaim } from '../findings.ts';
 import type { Call, Scene } from '../narrator.ts';
@@ -12,6 +13,7 @@ import { nameNode, startSentence } from '../node-words.ts';
 import { nameCall } from '../tell-calls.ts';
 import { tellFact } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
+import type { Baseline } from './baseline.ts';
 import type { Statement } from './causes.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -48,6 +50,25 @@ export function listLosses(ledger: Ledger, telling: Telling): Statement[] {
   });
   const calls = failed.slice(-MAX_RESULTS).map((call) => describeResult(call, telling));
   return [...overflows, ...calls.toReversed()];
+}
+
+/** Names the first call that succeeds only without the user's faults. */
+export function describeMissingCall(
+  { successes }: Baseline,
+  ledger: Ledger,
+  { guide }: Telling,
+): Statement[] {
+  const counts = new Map<string, number>();
+  for (const { node, type } of successes) {
+    const key = `${node} ${type}`;
+    const nth = (counts.get(key) ?? 0) + 1;
+    counts.set(key, nth);
+    if (nth <= (ledger.successes.get(key) ?? 0)) continue;
+    const name = getOwn(guide.steps?.calls ?? {}, type) ?? type;
+    const call = `${nameNode(node)}’s ${nth > 1 ? `${formatPosition(nth)} ` : ''}${name}`;
+    return [{ text: `The first that is missing is ${call}.`, events: [] }];
+  }
+  return [];
 }
 
 /** Lists what has been achieved, the most telling first. */

@@ -94,7 +94,12 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
     const isPaused = scene.getStatus(call.node) === 'paused';
     const obstacle = isPaused ? null : findObstacle(call.begin, ledger, telling);
     const isLong = isSuspect && moment.now - call.begin.at >= moment.patience;
-    const isStuck = moment.isAtRest || isPaused || isLong || obstacle?.isTotal;
+    // A socket may keep the request until it can connect.
+    const peers = [...(ledger.sent.get(call.node)?.keys() ?? [])].filter(
+      (one) => one !== call.node,
+    );
+    const isAlone = peers.length > 0 && !peers.some((peer) => scene.canReach(call.node, peer));
+    const isStuck = moment.isAtRest || isPaused || isLong || isAlone || obstacle?.isTotal;
     return isStuck ? [{ call, obstacle }] : [];
   });
   const calls = stuck.map(({ call }) => call);
@@ -118,21 +123,25 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
   };
 }
 
-/** A leader's cluster is the nodes of its group to which it has sent messages in its term. */
-function describeMinority(ledger: Ledger, telling: Telling): Statement[] {
+/** A server's cluster is the nodes of its group to which it has sent messages in its term. */
+function describeMinority(ledger: Ledger, { scene }: Telling): Statement[] {
   const leader = ledger.findLeader();
-  if (!leader) return [];
-  const { node, index } = leader;
-  const { nodes } = ledger;
-  const { group } = nodes.find(({ name }) => name === node) ?? {};
-  const members = nodes.filter((one) => {
-    const isPeer = (ledger.sent.get(node)?.get(one.name) ?? -1) > index && one.group === group;
-    return isPeer || one.name === node;
+  const candidates = [...ledger.candidacies.byNode.values()];
+  const running = candidates.filter(({ node }) => scene.getStatus(node) === 'up');
+  const shares = (leader ? [leader] : running).map(({ node, index }) => {
+    const { group } = ledger.nodes.find(({ name }) => name === node) ?? {};
+    const members = ledger.nodes.filter((one) => {
+      const isPeer = (ledger.sent.get(node)?.get(one.name) ?? -1) > index && one.group === group;
+      return isPeer || one.name === node;
+    });
+    const reached = members.filter(({ name }) => scene.canReach(node, name)).length;
+    return { node, reached, all: members.length };
   });
-  const reached = members.filter(({ name }) => telling.scene.canReach(node, name)).length;
-  if (2 * reached > members.length) return [];
-  const share = `${reached} of ${members.length} servers`;
-  return [{ text: `The leader, ${nameNode(node)}, reaches only ${share}.`, events: [] }];
+  const [best] = shares.sort((a, b) => b.reached - a.reached);
+  if (!best || shares.some(({ reached, all }) => 2 * reached > all)) return [];
+  const name = nameNode(best.node);
+  const subject = leader ? `The leader, ${name},` : `There is no leader, and ${name}`;
+  return [{ text: `${subject} reaches only ${best.reached} of ${best.all} servers.`, events: [] }];
 }
 
 function nameCalls(calls: readonly Call[], telling: Telling): string {
@@ -159,7 +168,9 @@ function findLockWait(moment: Moment, ledger: Ledger, { scene }: Telling): Findi
     return by === node || (crashes.get(node)?.index ?? -1) < event;
   });
   const holds = holders.length > 1 ? 'have not released' : 'has not released';
-  const held = holders.length === 0 ? '' : `, which ${nameParties(holders)} ${holds}`;
+  const names = nameParties(holders);
+  const isNamesake = names === nameParties(same) && holders[0]?.by !== first.by;
+  const held = names && `, which ${isNamesake ? `another ${names}` : names} ${holds}`;
   return {
     text: `${nameParties(same)} ${same.length > 1 ? 'wait' : 'waits'} for ${resource}${held}.`,
     events: [...same, ...holders].map(({ event }) => event),
@@ -173,7 +184,8 @@ function nameParties(requests: readonly ResourceRequest[]): string {
   return formatList(requests.map(({ by }) => nameNode(by.replace(/^.*(?:\/|: )/, ''))));
 }
 
-function findFailedElections(ledger: Ledger, { scene, guide }: Telling): Finding | null {
+function findFailedElections(ledger: Ledger, telling: Telling): Finding | null {
+  const { scene, guide } = telling;
   const { count: tries, byNode } = ledger.candidacies;
   const isUp = (node: string) => scene.getStatus(node) === 'up';
   const candidates = [...byNode.values()].filter(({ node }) => isUp(node));
@@ -186,7 +198,10 @@ function findFailedElections(ledger: Ledger, { scene, guide }: Telling): Finding
   return {
     text: 'No leader is elected.',
     events: [],
-    details: [{ text, events: candidates.map(({ index }) => index) }],
+    details: [
+      { text, events: candidates.map(({ index }) => index) },
+      ...describeMinority(ledger, telling),
+    ],
     stall: 'No leader',
   };
 }

@@ -35,8 +35,9 @@ export class Stops {
     if (kind !== 'deliver' && kind !== 'lose' && kind !== 'delay') return;
     const route = `${peer} ${node} ${type}`;
     if (this.isStopped(event)) {
-      const first = this.byRoute.get(route)?.first ?? event;
-      this.byRoute.set(route, { first, last: event });
+      const { first = event } = this.byRoute.get(route) ?? {};
+      // A held message may still be lost.
+      this.byRoute.set(route, { first: first.cause === event.cause ? event : first, last: event });
     } else if (kind === 'deliver' || event.why === 'you') {
       this.byRoute.delete(route);
       if (kind === 'deliver') this.requests.delete(`${node} ${peer}`);

@@ -12,7 +12,7 @@ import { nameNode, startSentence } from '../node-words.ts';
 import type { Telling } from '../telling.ts';
 import { findFirstStop, hasOutage, listFaults, type Statement } from './causes.ts';
 import type { Ledger } from './ledger.ts';
-import { describeUnmet, listAchievements, listLosses } from './results.ts';
+import { describeMissingCall, describeUnmet, listAchievements, listLosses } from './results.ts';
 import { findScriptWaits, listStalls, type Finding, type Moment } from './stalls.ts';
 
 /** A violation or an observation that a caption has told. */
@@ -47,8 +47,8 @@ export function summarise(state: RunState, ledger: Ledger, telling: Telling): Su
   const violations = told.filter(({ isViolation }) => isViolation);
   const observations = told.filter(({ isViolation }) => !isViolation);
   const { isLiteral } = telling.guide.words ?? {};
-  // What the user's fault has caused is newer than a violation before it.
-  const isRecent = ({ at }: ToldFinding) => at >= (ledger.editedAt ?? 0);
+  // A stall that the user's fault has caused is newer than a violation before that fault.
+  const isRecent = ({ at }: ToldFinding) => stalls[0]?.isShared || at >= (ledger.editedAt ?? 0);
   const findings: Finding[] = [
     ...violations.filter(isRecent).map(toFinding),
     ...stalls,
@@ -95,10 +95,9 @@ function tellResult(
   ];
   const [headline = end, ...rest] = results;
   const faults = listFaults(ledger, telling, []);
-  // The sentence about a message to a stopped node would repeat that node's fault.
-  const stop = findFirstStop(ledger, telling).filter(({ events }) => {
-    return !faults.some((fault) => fault.events.some((event) => events.includes(event)));
-  });
+  // Only a partition's sentence does not say what it has stopped.
+  const isCut = ledger.stops.all[0]?.first.why === 'partition' && ledger.partitions.length > 0;
+  const stop = isCut ? findFirstStop(ledger, telling) : [];
   return { ...compose(headline, [...faults, ...rest, ...stop]), isPlain: losses.length === 0 };
 }
 
@@ -119,10 +118,11 @@ function listBlocked(
 function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Finding[] {
   const { isAtRest, baseline } = state;
   const { ended, editedAt } = ledger;
-  if (!isAtRest || editedAt === null || ended.ok >= baseline.succeeded) return [];
+  const total = baseline.successes.length;
+  if (!isAtRest || editedAt === null || ended.ok >= total) return [];
   const share = ended.ok === 0 ? 'none' : `only ${ended.ok}`;
-  const calls = `${share} of its ${baseline.succeeded} calls ${ended.ok > 1 ? 'have' : 'has'}`;
-  const result = baseline.succeeded > 1 ? `${calls} succeeded` : 'its call has not succeeded';
+  const calls = `${share} of its ${total} calls ${ended.ok > 1 ? 'have' : 'has'}`;
+  const result = total > 1 ? `${calls} succeeded` : 'its call has not succeeded';
   const { scene } = telling;
   const waits = scene.nodes
     .flatMap((node) => (scene.getStatus(node) === 'up' ? ledger.stops.listUnanswered(node) : []))
@@ -132,7 +132,8 @@ function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Findi
       text: `${nameNode(node)} waits for ${nameNode(peer)}.`,
       events: [],
     }));
-  const details = [...waits, ...findFirstStop(ledger, telling)];
+  const missing = ended.ok > 0 ? describeMissingCall(baseline, ledger, telling) : [];
+  const details = [...waits, ...findFirstStop(ledger, telling), ...missing];
   if (!hasOutage(ledger, scene))
     return [{ text: `The run is over, and ${result}.`, events: [], details }];
   return [{ text: `${STALLED}: ${result}.`, events: [], details, stall: STALLED }];
