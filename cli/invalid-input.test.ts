@@ -74,7 +74,7 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
   [`run ${id} -x`, /^Unknown option -x\./],
   [`run ${id} --history --transcript`, /^Choose one of --transcript and --history\.$/],
   [`run ${id} --json --transcript`, /^Choose one of --json and --transcript\.$/],
-  ['check raft --variant paper', /^raft\/\w+ has no variant “paper”\./],
+  ['check raft --variant thesis', /^raft\/\w+ has no variant “thesis”\./],
   ['check store/none', /^Unknown lesson “store\/none”\./],
   [`check ${id} --variant best`, /^store\/counter has no variant “best”\. Did you mean /],
   [`check ${id} --variant a/b`, /^The variant should be a word/],

@@ -44,7 +44,7 @@ function tell(trace, event) {
   const scene = { nodes: NODES, tracker: { discarded: new Map() } };
   return [
     describeFaultEvent(trace, event)?.sentence,
-    tellFault(event, { scene })?.text,
+    tellFault(event, { scene, narrator: {} })?.text,
     describeSteps(trace).find((step) => step.event === event.index)?.sentence,
   ];
 }

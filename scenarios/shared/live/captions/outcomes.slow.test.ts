@@ -70,7 +70,8 @@ test.each(chooseLessons(SCENARIOS, ({ lesson }) => lesson.id))(
       const player = startLive(scenario, { seed, variant: variants[draw(variants.length)].id });
       unwrap(player.advance(1 + draw(Math.ceil(player.setup.scriptEnds / 2))));
       const running = player.view.status.nodes.filter(({ is }) => is === 'up');
-      const line = `${['crash', 'pause', 'isolate'][draw(3)]} "${running[draw(running.length)].name}"`;
+      const verb = ['crash', 'pause', 'isolate'][draw(3)];
+      const line = `${verb} "${running[draw(running.length)].name}"`;
       unwrap(player.act(line));
       const { narration, nextAt, at } = playOut(player).view;
       const name = `seed ${seed}, ${line}: ${read(player)}`;

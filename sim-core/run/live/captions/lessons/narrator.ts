@@ -209,6 +209,8 @@ class LessonNarrator implements ScriptNarrator {
 
   tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): TimedOutcome {
     const end = summariseVerdicts(verdicts, this.prepared, this.script, this.telling);
+    // Without verdicts, the outcome would give away what a course hides.
+    if (verdicts.length === 0) return { at: instant.now, draft: end };
     const isUndecided = verdicts.some(({ outcome }) => outcome === 'unknown');
     return this.outcomes.tellEnd(end, end.kind === 'finding' || isUndecided, instant);
   }
