@@ -1,5 +1,4 @@
 /** Comparison of a lesson's measures and quantities with their references, under random faults. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { formatMeasurement } from '../../../sim-core/checkers/claims/measure.ts';
 import { poseQuestion } from '../../../sim-core/lesson/question.ts';
 import { recordRunHistory } from '../../../sim-core/lesson/run-history.ts';
@@ -7,6 +6,7 @@ import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { buildCluster, getParameters, run } from '../../../sim-core/run/run.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { createPicker } from '../random/pick.ts';
 import { drawEdit, drawOutage } from '../random/random-edit.ts';
 import { randomPlainSpec, recordContents } from '../random/random-spec.ts';
@@ -60,14 +60,19 @@ export function compareRandomRuns(scenario: Scenario, variant: string, seed: num
 function compareRun(scenario: Scenario, spec: RunSpec) {
   const recorder = recordRunHistory();
   const { variant, open } = spec;
+  const events: TraceEvent[] = [];
   const { ends, ended, measured, verdicts } = run(scenario, spec, {
-    recorder,
+    recorder: {
+      ...recorder,
+      event(event, entered) {
+        events.push(event);
+        recorder.event(event, entered);
+      },
+    },
     skipFingerprint: true,
   });
   const parameters = getParameters(scenario, spec);
   const history = recorder.played({ variant, parameters, verdicts, measured });
-  assert(history !== null, 'the run is short enough to have a history');
-  const { events } = history;
   const transcript = { variant, events, ends, isAtRest: ended === 'quiet' && !open };
   const pairs = measured.map((one): Difference => ({
     measure: one.name,
@@ -76,7 +81,8 @@ function compareRun(scenario: Scenario, spec: RunSpec) {
     spec,
   }));
   const question = !open && hasQuantity(scenario, variant) && scenario.question;
-  const posed = question && poseQuestion(question, history);
+  // A long run has no history, and gets no question.
+  const posed = question && history && poseQuestion(question, history);
   if (posed) {
     const expected = QUANTITIES[spec.scenario]?.(transcript);
     pairs.push({ measure: QUANTITY, shown: posed.answer.measure, expected, spec });

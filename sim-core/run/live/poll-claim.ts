@@ -15,7 +15,7 @@ import { canFailEarly, markPending } from '../pending.ts';
 export interface PolledClaim {
   readonly recorder: Recorder;
   readonly judge: (run: RunEnd) => readonly Verdict[];
-  /** Judges a run that ends now. Returns no verdict if the end makes no difference to the claim. */
+  /** Judges a run that ends now. Returns no verdict if that would tell nothing new. */
   readonly judgeEnd: (run: RunEnd) => readonly Verdict[];
   /** Returns the violations since the last call. */
   readonly listBreaches: (run: RunEnd) => readonly Verdict[];
@@ -51,8 +51,9 @@ export function pollClaim(claim: Claim, findsRepeats: boolean): PolledClaim {
     recorder: { ...monitors.recorder, event },
     judge,
     judgeEnd(run) {
-      const mayDeadlock = claim.predicate?.when === 'at rest' && run.isAtRest;
-      return (isEarly || historyModel) && !mayDeadlock ? [] : monitors.verdicts(run);
+      // A claim that can fail early may also forbid a deadlock or a lost request.
+      const isDecided = isViolated || historyModel || (isEarly && !run.isAtRest);
+      return isDecided ? [] : monitors.verdicts(run);
     },
     listBreaches(run) {
       if (!isEarly || (historyModel && !hasNewResult)) return [];

@@ -12,7 +12,11 @@ export function isAboutTheEnd(trace: Trace, claims: readonly Claim[], verdict: V
   const claim = claims.find(({ name }) => name === verdict.claim);
   const last = verdict.witness.at(-1);
   if (!claim || last === undefined || verdict.outcome === 'unknown') return true;
-  if (canFailEarly(claim) || !isJudgedAtEnd(claim)) return false;
+  if (canFailEarly(claim) || !isJudgedAtEnd(claim)) {
+    // Such a claim may have a second part that only the end decides, as “exactly once” has.
+    if (claim.historyModel || verdict.evidence) return false;
+    return (judgeAtWitness(trace, claim, verdict)?.outcome ?? 'violated') !== 'violated';
+  }
   // Such a witness ends at the cause, and the harm is what never happens afterwards.
   if (trace.kind(last) === 'lose' || isFaultEvent(trace.kind(last))) return true;
   const soFar = judgeAtWitness(trace, claim, verdict);

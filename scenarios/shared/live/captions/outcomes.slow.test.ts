@@ -94,5 +94,4 @@ test.each(chooseLessons(SCENARIOS, ({ lesson }) => lesson.id))(
       expect(auditCaptions(scenario, player).problems, name).toEqual([]);
     }
   },
-  60_000,
 );

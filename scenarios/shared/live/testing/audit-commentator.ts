@@ -17,7 +17,7 @@ import type { LivePlayer } from '../../../../sim-core/run/live/player.ts';
 import { isLeftOpen } from '../../../../sim-core/trace/event.ts';
 import { openTrace } from '../../../../sim-core/trace/trace.ts';
 import { unwrap } from './play.ts';
-import { flattenEvents } from './run-past.ts';
+import { flattenEvents, type FlatEvent } from './run-past.ts';
 import { FAULT_SENTENCES, LessonPast, type LessonRun, type Sentence } from './sentence-checks.ts';
 
 /** What a commentator said at the end of one instant. */
@@ -86,9 +86,11 @@ export function auditCommentator(
         problems.push(`${claim} is not violated, but is told at ${at}`);
   }
   // A subscriber waits for the next message without end.
-  const isOpen = flattenEvents(trace).some(
-    ({ index, type }) => type !== 'receive' && isLeftOpen(trace.event(index)),
-  );
+  const isOpen = flattenEvents(trace).some((end) => {
+    return (
+      end.type !== 'receive' && isLeftOpen(trace.event(end.index)) && !isInTurn(end, run.events)
+    );
+  });
   const last = [...comments].findLast(([at]) => at <= ends)?.[1].outcome;
   if (isOpen && !last?.stall) problems.push(`a call never ends, but nothing stalls: ${last?.text}`);
   for (let look = 1; look <= LOOKS; look++) {
@@ -118,4 +120,14 @@ function checkWords(words: CaptionText, past: LessonPast, known: readonly Senten
 
 function join({ text, reason }: CaptionText): string {
   return `${text} ${reason}`.trim();
+}
+
+/** True for a queued call that has not yet taken as long as the one that it followed. */
+function isInTurn({ node, n, at }: FlatEvent, events: readonly FlatEvent[]): boolean {
+  const begins = events.filter((one) => one['kind'] === 'begin' && one.node === node);
+  const [previous, own] = [n - 1, n].map((number) => begins.find((one) => one.n === number));
+  const isQueued = events.some(
+    (one) => one['kind'] === 'end' && one.node === node && one.at === own?.at,
+  );
+  return !!previous && !!own && isQueued && at - own.at < own.at - previous.at;
 }

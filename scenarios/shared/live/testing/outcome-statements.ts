@@ -2,8 +2,9 @@
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import type { FlatEvent, RunPast, Statement } from './run-past.ts';
 
+const NAME = '(?:[Tt]he )?[\\w-]+(?: \\d)?';
 const NODE = '(?:[Tt]he )?([\\w-]+(?: \\d)?)';
-const NODES = '((?:(?:[Tt]he )?[\\w-]+(?: \\d)?(?:, | and )?)+?)';
+const NODES = `(${NAME}(?:(?:, | and )${NAME})*)`;
 
 /** `@` stands for a node, and `@@` for a list of nodes. */
 function says(sentence: string, isTrue: Statement[1]): Statement {
@@ -77,7 +78,7 @@ export const OUTCOME_STATEMENTS: readonly Statement[] = [
   says('(\\d+) calls [^.]*(?:are stuck|get no answer)\\.', (past, [calls]) => {
     return listOpenCalls(past).length >= Number(calls);
   }),
-  says('@’s .*? has waited since (\\S+ m?s)\\.', (past, [actor, time]) => {
+  says('@’s (?:[^.]|\\.\\S)*? has waited since (\\S+ m?s)\\.', (past, [actor, time]) => {
     return (
       hasOpenCall(past, actor) &&
       listOpenCalls(past).some(({ at }) => formatRoundedTime(at) === time)

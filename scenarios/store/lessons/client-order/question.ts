@@ -37,7 +37,7 @@ export const question: Question = {
     const writes = arrivals(run, 'A', 'update');
     const newest = writes.find((write) => getField(write, 'content') === '503') ?? null;
     const last = writes.at(-1) ?? null;
-    const older = writes.filter((write) => write !== newest).at(-1) ?? null;
+    const older = writes.findLast((write) => getField(write, 'content') !== '503') ?? null;
     const read = run.last({ kind: 'end', type: 'get' });
     const found = getField(read, 'value');
     const by = formatGap(older, newest);
