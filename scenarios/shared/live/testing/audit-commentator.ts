@@ -122,12 +122,13 @@ function join({ text, reason }: CaptionText): string {
   return `${text} ${reason}`.trim();
 }
 
-/** True for a queued call that has not yet taken as long as the one that it followed. */
+/** True for a call in a series that has not yet taken as long as the one before it. */
 function isInTurn({ node, n, at }: FlatEvent, events: readonly FlatEvent[]): boolean {
-  const begins = events.filter((one) => one['kind'] === 'begin' && one.node === node);
-  const [previous, own] = [n - 1, n].map((number) => begins.find((one) => one.n === number));
-  const isQueued = events.some(
-    (one) => one['kind'] === 'end' && one.node === node && one.at === own?.at,
-  );
-  return !!previous && !!own && isQueued && at - own.at < own.at - previous.at;
+  const find = (kind: string, number: number) => {
+    return events.find((one) => one['kind'] === kind && one.node === node && one.n === number);
+  };
+  const own = find('begin', n);
+  const begun = find('begin', n - 1);
+  const ended = find('end', n - 1);
+  return !!own && !!begun && ended?.why === 'ok' && at - own.at < ended.at - begun.at;
 }
