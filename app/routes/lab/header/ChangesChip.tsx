@@ -30,7 +30,6 @@ export function ChangesChip({ run }: { readonly run: OpenRun }) {
   const { length } = run.spec.interventions;
   const canUndo = useStore(current, (state) => state.history.before.length > 0);
   const narrow = useMedia(NARROW);
-  if (length === 0) return null;
   const steps = findSteps(run.spec)?.steps;
   const isLive = isLiveSpec(run.spec);
   const changes = isLive

@@ -10,7 +10,6 @@ import { themeTitle } from '../../../session/themes.ts';
 import { current } from '../../../session/current.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { AfterDiagram } from '../../../ui/controls/AfterDiagram.tsx';
-import { ChangesChip } from './ChangesChip.tsx';
 import { listFeaturedVariants } from './featured-variants.ts';
 import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { getChipText, VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
@@ -20,6 +19,10 @@ import styles from './header.module.css';
 const fetchControls = () => import('./HeaderControls.tsx');
 const RunControls = lazyComponent(async () => (await fetchControls()).RunControls, null);
 const HelpAndShare = lazyComponent(async () => (await fetchControls()).HelpAndShare, null);
+const ChangesChip = lazyComponent(
+  async () => (await import('./ChangesChip.tsx')).ChangesChip,
+  null,
+);
 const ShowBugButton = lazyComponent(
   async () => (await import('../../../panels/verdicts/ShowBugButton.tsx')).ShowBugButton,
   null,
@@ -59,7 +62,7 @@ export function Header({ run }: { readonly run: OpenRun }) {
         </AfterDiagram>
       </div>
       <div className={styles['came']}>
-        <ChangesChip run={run} />
+        {spec.interventions.length > 0 && <ChangesChip run={run} />}
         <Replayed />
         <VerdictChip run={run} />
         {offersBug && <ShowBugButton run={run} />}
