@@ -36,10 +36,12 @@ export function tellSteps(
   const lasso = verdicts.find((one) => one.lasso);
   const verdict = lasso ?? verdicts.find(({ outcome }) => outcome === 'violated');
   const witness = (verdict?.witness ?? []).filter((event) => !isLeftOpen(trace.event(event)));
+  const isCause = (event: number): boolean => !isBystanderSend(trace, event, witness);
   const told = found.slice(0, steps.length).map((step, position) => {
     const next = found[position + 1];
     const isOwn = (one: number) => step.event <= one && one < (next?.event ?? Infinity);
-    const news = lasso ? {} : { race: race.findLast(isOwn), witness: witness.findLast(isOwn) };
+    const cause = race.filter(isOwn).findLast(isCause);
+    const news = lasso ? {} : { race: cause, witness: witness.findLast(isOwn) };
     // A lost message says more than the broken connection that loses it.
     const loss = race.find((one) => isOwn(one) && trace.kind(one) === 'lose');
     const fault = isFaultStep(trace, step) ? (loss ?? step.event) : undefined;
@@ -69,6 +71,13 @@ export function tellSteps(
   if (isBystander) return [...beats, conclusion];
   if (last && !isLater) return [...beats.with(-1, { ...last, ...closing }), conclusion];
   return end < 0 ? beats : [...beats, { ...closing, event: end, text: statement }];
+}
+
+/** A story may set its scene with any node's message, such as the sixth request. */
+function isBystanderSend(trace: Trace, event: number, witness: readonly number[]): boolean {
+  const ends = [trace.lane(event), trace.peerLane(event)];
+  const isApart = witness.length > 0 && witness.every((one) => !ends.includes(trace.lane(one)));
+  return trace.kind(event) === 'send' && isApart;
 }
 
 /** Tells the events of the lesson's story in the part of a run that follows its listed steps. */
