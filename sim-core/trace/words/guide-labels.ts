@@ -49,6 +49,8 @@ function findRequest(trace: Trace, reply: number): number {
     isRequest(event) && (id === 0 || trace.requestNumber(event) === id);
   for (let event = reply; event >= start; event = trace.cause(event)) {
     if (matches(event)) return event;
+    // Behind another thread's call, such as its release of a lock, lie calls that have returned.
+    if (isCall && event < reply && trace.kind(event) === 'call') break;
   }
   for (let event = reply; event >= start; event--) if (matches(event)) return event;
   return -1;
