@@ -145,7 +145,7 @@ export const FAMILY: Family = {
       'out-of-order': 'No task started out of order',
       'loop-ends': 'The worker’s loop raised no exception',
       'gives-up': 'No process gave up looking for its peers',
-      'master-exits': 'The master’s process did not exit',
+      'master-exits': 'No worker’s message made the master exit',
       'starts-with-fewer': 'The master did not start with too few workers',
       'broadcast-is-missed': 'No worker missed the broadcast',
       'lists-the-dead': 'The master’s list included no dead worker',

@@ -65,13 +65,21 @@ export const LABELS: DiagramLabels = {
   operations: { result: ['job {job} is {result.status}'] },
 };
 
+const CUTS: readonly string[] = [
+  `${NEW_LIST}reassign jobs after {data.sync_to}`,
+  `${NEW_LIST}reassign jobs > {data.sync_to}`,
+];
+
 /** For lessons about the job from which the new list applies. */
-export const CUT_LABELS: DiagramLabels = {
+export const CUT_LABELS: DiagramLabels = { messages: { SYNC: [...CUTS, ...OTHER_SYNCS] } };
+
+/** For a lesson about epochs. If a message of phase 1 has one, all of its labels show it. */
+export const EPOCH_LABELS: DiagramLabels = {
   messages: {
     SYNC: [
-      `${NEW_LIST}reassign jobs after {data.sync_to}`,
-      `${NEW_LIST}reassign jobs > {data.sync_to}`,
-      ...OTHER_SYNCS,
+      ...CUTS,
+      ...OTHER_SYNCS.map((one) => (/stop(?!.*epoch)/.test(one) ? `{epoch=}${one}` : one)),
+      '{phase=1}{receiver=Master}epoch {epoch}',
     ],
   },
 };

@@ -211,6 +211,14 @@ export const lesson: Lesson = {
             sequence number, not that anyone received it.`,
           label: 'An ack is not a delivery',
         },
+        {
+          when: clerkRestart,
+          text: prose`The clerk restarts and waits for the next event, but gets none that was
+            published while it was down.`,
+          label: 'It waits for a new event',
+          isContext: true,
+          looksBeyond: true,
+        },
       ],
       otherwise: prose`Every request was served this time.`,
     },

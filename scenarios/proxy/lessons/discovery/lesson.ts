@@ -49,7 +49,7 @@ export const lesson: Lesson = {
       peer instead of exiting.`,
   },
   question: prose`The master needs two workers and gives up looking after 3.1 s. The second worker
-    starts after 2 s. Does the master find that worker?`,
+    starts about 2 s late. Does the master find that worker?`,
   source: { document: SOURCE, where: 'proxy.py, _join' },
   text: [
     prose`In MARO, each process has a *proxy* for its messages. The proxy registers in a list in

@@ -170,8 +170,7 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...silence,
-        remembered,
+        ...[...silence, remembered].map((beat): Beat => ({ ...beat, isContext: true })),
         {
           when: {
             kind: 'deliver',
@@ -184,6 +183,7 @@ export const lesson: Lesson = {
           label: 'Outcome unknown to A',
         },
       ],
+      otherwise: 'A’s session did not expire before A got its reply in this run.',
     },
   ],
 };

@@ -13,7 +13,7 @@ import {
 } from '../../protocol/claims/claim-words.ts';
 import { holds, prose, sometimes, type Lesson } from '../../../shared/vocabulary.ts';
 import { masterServer } from '../../../shared/ring-document.ts';
-import { RESUMES } from '../patterns.ts';
+import { RESUMES, syncsTo } from '../patterns.ts';
 import {
   begins,
   cuts,
@@ -167,6 +167,7 @@ export const lesson: Lesson = {
           when: { ...RESUMES, node: 'A' },
           text: 'A has received all three messages, and resumes with the others.',
           label: 'Nothing lost: all resume',
+          messages: syncsTo(['A'], 2),
           looksBeyond: true,
         },
       ],

@@ -1,7 +1,7 @@
 /** Story steps shared by the variants of the resize. */
 import type { Pattern } from '../../../../sim-core/kernel/events/pattern.ts';
 import { prose, type Beat } from '../../../shared/vocabulary.ts';
-import { replyArrives, RESUMES } from '../patterns.ts';
+import { replyArrives, RESUMES, syncsTo } from '../patterns.ts';
 
 export const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
@@ -30,6 +30,7 @@ export const nothingIsLost: Beat = {
   unless: { kind: 'lose', node: 'A', type: 'SYNC' },
   text: 'A has received all three messages, and resumes with the new list.',
   label: 'Nothing lost: A resumes',
+  messages: syncsTo(['A'], 2),
   isContext: true,
 };
 

@@ -11,7 +11,7 @@ import {
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../../shared/vocabulary.ts';
 import { masterServer } from '../../../shared/ring-document.ts';
 import { LIST } from '../diagram.ts';
-import { CUT_LABELS } from '../labels.ts';
+import { EPOCH_LABELS } from '../labels.ts';
 import { RESIZE_STARTS, RESUMES, syncsTo } from '../patterns.ts';
 
 const allHold = {
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
   },
   seed: 127,
   parameters: [],
-  picture: { holds: [LIST], labels: CUT_LABELS },
+  picture: { holds: [LIST], labels: EPOCH_LABELS },
   claims: [
     STOPPED_BEFORE_PHASE_2,
     SYNC_TO_BELOW_DONE,
@@ -190,7 +190,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'sync_to-below-done' },
-          text: 'The new list covers jobs that A has completed since its old reply.',
+          text: prose`For this round, the Master has counted a reply that A sent in an aborted one,
+            so the new list covers jobs that A has completed since.`,
           label: 'Finished jobs are reassigned',
           looksBeyond: true,
         },
@@ -320,6 +321,7 @@ export const lesson: Lesson = {
           when: { ...replyArrives, data: { phase: 1, epoch: 2 } },
           text: 'This reply has epoch 2, so A has now stopped for this round.',
           label: 'Epoch 2 reply is counted',
+          messages: [{ ...replyArrives, data: { phase: 1, epoch: 2 } }],
         },
       ],
     },

@@ -323,6 +323,7 @@ export const lesson: Lesson = {
             text: prose`${client} reads the entry and finds its current token, so it knows that it
               holds the lock.`,
             label: `${client} finds its own token`,
+            isContext: true as const,
           })),
         ),
         ...forEachClient((client) => ({
@@ -339,6 +340,7 @@ export const lesson: Lesson = {
           looksBeyond: true,
         })),
       ],
+      otherwise: 'No reply was lost in this run.',
     },
   ],
 };
