@@ -349,3 +349,43 @@ it('marks a reset that fails a query, and not the one that a drop explains', () 
   const resets = draw(run).dots.filter(({ isDrawn, shape }) => isDrawn && shape === 'linkDown');
   expect(resets.map(({ events }) => run.trace.event(events[0]).node)).toEqual(['A', 'FlowDB']);
 });
+
+it('labels a grant by the waiting call, and not by an older one among its causes', () => {
+  const run = sampleRun({ scenario: 'locks/readers-writer', variant: 'fair', seed: 76 });
+  const grants = draw(run).arrows.filter(({ sent }) => run.trace.type(sent - 1) === 'holds');
+  const labels = new Set(grants.flatMap(({ label }) => label?.text ?? []));
+  expect(labels).toEqual(new Set(['may read', 'may write']));
+});
+
+it('draws both subscriptions that a step is about', () => {
+  const run = sampleRun({ scenario: 'proxy/slow-joiner', variant: 'sleep', seed: 140 });
+  const sends = draw(run).arrows.map(({ sent }) => run.trace.event(sent));
+  const senders = sends.filter(({ type }) => type === 'zmtp.subscribe').map(({ node }) => node);
+  expect(senders.sort()).toEqual(['worker_1', 'worker_2']);
+});
+
+it('does not take the message that a subscription releases for its reply', () => {
+  const run = sampleRun({ scenario: 'pubsub/blocking-subscriber', variant: 'main-loop', seed: 1 });
+  const { sent } = run.spans.messages.find((one) => run.trace.type(one.sent) === 'news');
+  const first = draw(run).find(sent);
+  expect(run.trace.type(first.cause.span.sent)).toBe('zmtp.subscribe');
+  expect(first.request).toBeUndefined();
+});
+
+it('puts a quorum’s square on the value that the member reported', () => {
+  const spec = { scenario: 'classics/quorums', variant: 'background-read-repair', seed: 70 };
+  const run = sampleRun(spec);
+  const { annotations, plot } = draw(run);
+  const quorums = annotations.filter(({ kind }) => kind === 'quorum');
+  const [outdated, current] = quorums.sort((a, b) => a.event - b.event)[0].boxes;
+  const written = plot.xOf(getFigure(run.trace).steps[0].event);
+  expect(outdated.right).toBeLessThan(written);
+  expect(current.left).toBeGreaterThan(written);
+});
+
+it('opens a cut’s bracket where a delivered message passes it', () => {
+  const run = sampleRun({ scenario: 'raft/partial-partition', variant: 'steps-down', seed: 41 });
+  const { cuts } = draw(run);
+  expect(cuts.map(({ openings }) => openings.length > 0)).toEqual([true, true]);
+  expect(cuts[0].post).not.toBe(cuts[1].post);
+});

@@ -4,9 +4,15 @@
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { addRequests, getExchanges, isBroadcast, listEarlierVotes } from './fold/exchanges.ts';
+import {
+  addRequests,
+  getExchanges,
+  isBroadcast,
+  listEarlierVotes,
+  isTransport,
+} from './fold/exchanges.ts';
 import type { Message } from './fold/exchanges.ts';
-import { getFolding, isTransport } from './fold/rule.ts';
+import { getFolding } from './fold/rule.ts';
 import { NEWS } from './fold/news.ts';
 
 /** Maximum number of calls between threads that count as leading to one event. */

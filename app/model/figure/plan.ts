@@ -22,10 +22,10 @@ import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
 import { demandForSelection, listSpans } from './selection-demands.ts';
 import { selectOverview, type Selection } from './fold/overview.ts';
-import { getFolding, isTransport } from './fold/rule.ts';
+import { getFolding } from './fold/rule.ts';
 import { demandForRace, type RaceMargin } from './race-margin.ts';
 import { countSpareArrows, isOverloaded, measureLoad } from './load.ts';
-import { getExchanges } from './fold/exchanges.ts';
+import { getExchanges, isTransport } from './fold/exchanges.ts';
 import { listLanes } from './unused-lanes.ts';
 
 export interface Figure extends StoryPlan, Selection {

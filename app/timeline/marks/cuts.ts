@@ -1,14 +1,15 @@
 /**
  * Cut links, drawn for their duration as a dashed bracket on the lane that they concern. A dotted
- * post joins its start to the lanes at the other ends. Other messages pass the lane as usual.
+ * post joins its start to the lanes at the other ends. Other messages pass through openings.
  *
  *     S1 ────●──────────────────
  *            ┊ S2 is cut off from S1
  *            ┌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌┐
  *     S2 ───────────────────────
  */
+import { pairs } from 'd3-array';
 import { drawLabel, fillDisc, strokePath, type Brush } from '../../model/canvas/brush.ts';
-import { contains, line } from '../../model/canvas/geometry.ts';
+import { between, contains, line } from '../../model/canvas/geometry.ts';
 import type { Box, Label, Point } from '../../model/canvas/geometry.ts';
 import { findFirst, LINE_HEIGHT } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
@@ -17,6 +18,7 @@ import { getFocus } from '../plot/focus.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getLaneCuts, type LaneCut } from '../plot/lane-cuts.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
+import { getArrowLayout } from './placement/arrow-layout.ts';
 import { listClearSpots, listSpots } from './placement/clear-spots.ts';
 
 export interface CutMark extends Box, Pick<LaneCut, 'lane' | 'peers' | 'blocks'> {
@@ -28,6 +30,10 @@ export interface CutMark extends Box, Pick<LaneCut, 'lane' | 'peers' | 'blocks'>
   /** The y of the lane, and of the brackets on those sides of it that face a peer. */
   readonly y: number;
   readonly edges: readonly number[];
+  /** The places at which a delivered message passes a bracket, which is open there. */
+  readonly openings: readonly Point[];
+  /** The x of the post. The posts of cuts that begin together stand side by side. */
+  readonly post: number;
   /** The y at which the post meets each peer's lane. */
   readonly ends: readonly number[];
   /** Who cannot reach whom. */
@@ -50,23 +56,32 @@ export const cuts = {
       getFigure(drawing.traceIndex.trace)?.isLean &&
       getFocus(drawing).isFigure;
     return all.map((cut, index) => {
-      const mark = layOutCut(drawing, cut);
+      const before = all
+        .slice(0, index)
+        .filter(({ left, isTotal }) => left === cut.left && !isTotal);
+      const mark = layOutCut(drawing, cut, cut.left + before.length * POST_DISTANCE);
       const isNamed = hasLabels && (isBusy ? index === 0 : index >= all.length - MAX_LABELS);
       return isNamed ? { ...mark, label: placeLabel(drawing, mark) } : mark;
     });
   },
 
   paint(brush: Brush, { cuts }: Cuts, { wall: color }: Palette): void {
-    for (const { left, right, y, edges, ends, isHealed } of cuts) {
+    for (const { left, right, y, edges, openings, post, ends, isHealed } of cuts) {
       for (const edge of edges) {
-        strokePath(brush, line(left, edge, right, edge), { color, width: 2, dash: [6, 4] });
+        let from = left;
+        const stops = openings.filter((one) => one.y === edge).map(({ x }) => x - OPENING / 2);
+        for (const to of [...stops, right]) {
+          if (from < to)
+            strokePath(brush, line(from, edge, to, edge), { color, width: 2, dash: [6, 4] });
+          from = to + OPENING;
+        }
         for (const x of isHealed ? [left, right] : [left])
           strokePath(brush, line(x, edge, x, y), { color, width: 2 });
       }
-      const post = line(left, Math.min(y, ...ends), left, Math.max(y, ...ends));
-      if (ends.length > 0) strokePath(brush, post, { color, width: 1.6, dash: [2, 3] });
+      const path = line(post, Math.min(y, ...ends), post, Math.max(y, ...ends));
+      if (ends.length > 0) strokePath(brush, path, { color, width: 1.6, dash: [2, 3] });
       brush.fillStyle = color;
-      for (const end of ends) fillDisc(brush, left, end, 4);
+      for (const end of ends) fillDisc(brush, post, end, 4);
     }
   },
 
@@ -102,8 +117,11 @@ const MAX_LEAN_LABELS = 4;
 /** How far a label may outrun its bracket. */
 const OVERHANG = 220;
 const LIVE_INSET = 26;
+const OPENING = 32;
+const POST_DISTANCE = 14;
 
-function layOutCut({ plot, traceIndex }: Drawing, cut: LaneCut): CutMark {
+function layOutCut(drawing: Drawing, cut: LaneCut, post: number): CutMark {
+  const { plot, traceIndex } = drawing;
   const { lane, peers, blocks, first, last, left, right } = cut;
   const own = plot.rows.filter(({ members }) => members.includes(lane));
   const { y, half } = own[0]!;
@@ -126,6 +144,8 @@ function layOutCut({ plot, traceIndex }: Drawing, cut: LaneCut): CutMark {
     bottom,
     y,
     edges,
+    openings: edges.flatMap((edge) => listOpenings(drawing, cut, edge)),
+    post: Math.min(post, right),
     ends: cut.isTotal ? [] : ends,
     event: first.standing.at(-1)!.started,
     from: first.from,
@@ -134,6 +154,18 @@ function layOutCut({ plot, traceIndex }: Drawing, cut: LaneCut): CutMark {
     sentence: describeCut(cut, names),
     label: null,
   };
+}
+
+/** Returns the points from left to right. */
+function listOpenings(drawing: Drawing, { left, right }: LaneCut, y: number): Point[] {
+  const { front, faint } = getArrowLayout(drawing);
+  return [...front, ...faint]
+    .filter(({ end }) => end !== 'lost')
+    .flatMap(({ points }) => pairs(points))
+    .filter(([a, b]) => a.y < y !== b.y < y)
+    .map(([a, b]) => ({ x: between(a, b, (y - a.y) / (b.y - a.y)).x, y }))
+    .filter(({ x }) => left < x && x < right)
+    .sort((a, b) => a.x - b.x);
 }
 
 function describeCut({ lane, peers, blocks, isTotal }: LaneCut, names: readonly string[]): string {

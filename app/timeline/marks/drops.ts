@@ -111,6 +111,8 @@ const OFFSET = 12;
 /** Hit radius. A finger is wider than a tile. */
 const HIT_RADIUS = 9;
 const MAX_MARKS = 120;
+/** The usual width of a label. */
+const LABEL_REACH = 160;
 
 /** Drops whose tiles would overlap. */
 interface DropGroup {
@@ -121,7 +123,8 @@ interface DropGroup {
 
 /** Places the tile opposite the execution tags, unless operations are on that side. */
 function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup): DropMark {
-  const side = row.bars > 1 ? getTagSide(row, drawing.plot) : -getTagSide(row, drawing.plot);
+  const isOnTagSide = row.bars > 1 || meetsArrowHeads(drawing, row, x);
+  const side = getTagSide(row, drawing.plot) * (isOnTagSide ? 1 : -1);
   const edge = row.y + side * row.half;
   const events = groupDrops.map(({ event }) => event);
   return {
@@ -135,6 +138,16 @@ function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup):
   };
 }
 
+/** Among other arrows' heads, a label would seem to be theirs. An outer lane has a free side. */
+function meetsArrowHeads(drawing: Drawing, row: Row, x: number): boolean {
+  const { plot } = drawing;
+  if (plot.isLive || (row !== plot.rows[0] && row !== plot.rows.at(-1))) return false;
+  return getArrowLayout(drawing).front.some(({ until, points }) => {
+    const gap = Math.abs(points.at(-1)!.x - x);
+    return until >= 0 && plot.rowOf(until) === row && TILE_SIZE < gap && gap < LABEL_REACH;
+  });
+}
+
 /** Returns the label with its reason, and without it if its count cannot be misread. */
 function listTexts(drawing: Drawing, first: Drop, mark: DropMark, inView: number): string[] {
   const { trace } = drawing.traceIndex;
@@ -142,7 +155,9 @@ function listTexts(drawing: Drawing, first: Drop, mark: DropMark, inView: number
   const { length } = own.filter(({ why }) => why === first.why);
   // An arrow that leaves from the same point is not the dropped message.
   const isBesideArrow = getArrowLayout(drawing).front.some(({ points }) => points[0]?.x === mark.x);
-  const verb = mark.hadArrived ? 'dropped' : 'not sent';
+  const [peer] = first.to.split('/');
+  const isNamed = first.why === 'no peer' && trace.nodes.some(({ name }) => name === peer);
+  const verb = mark.hadArrived ? 'dropped' : isNamed ? `not sent to ${peer}` : 'not sent';
   const single = isBesideArrow ? `another message ${verb}` : verb;
   // A live run's window forgets the older drops.
   const isOpen = drawing.plot.isLive && own.length >= MAX_HISTORY;

@@ -47,6 +47,13 @@ export const arrivals = {
     const inputs = new Set(
       changes.flatMap((one) => [findInput(one), folding.handlings[one] ?? -1]),
     );
+    // A broadcast with tips at only some of its receivers would seem to skip the others.
+    for (const event of [...inputs]) {
+      const message = folding.find(event);
+      if (message?.span.until !== event || !isFolded(message)) continue;
+      for (const { span } of message.broadcast)
+        if (span.fate === 'delivered') inputs.add(span.until);
+    }
     for (const { until } of waits.layOut(drawing)) inputs.delete(until);
     const latest = new Map<number, number>();
     return [...inputs]

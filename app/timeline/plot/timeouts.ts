@@ -1,12 +1,12 @@
 /** Timeouts that matter: the timers that set off a figure's steps or key messages. */
 import { getFigure } from '../../model/figure/figure.ts';
-import { getExchanges, type Message } from '../../model/figure/fold/exchanges.ts';
+import { getExchanges, isTransport, type Message } from '../../model/figure/fold/exchanges.ts';
 import type { Figure } from '../../model/figure/plan.ts';
 import { formatTimerName } from '../../model/text/format-data.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { NEWS } from '../../model/figure/fold/news.ts';
-import { getFolding, isTransport } from '../../model/figure/fold/rule.ts';
+import { getFolding } from '../../model/figure/fold/rule.ts';
 
 /** The label of each timeout, by the event at which it fires, in order. */
 type Timeouts = ReadonlyMap<number, string>;

@@ -78,6 +78,10 @@ export function isRelay(trace: Trace, { span, cause }: Message): boolean {
   return id > 0 ? !cause.request && id === causeId : causeId === 0 || !cause.request;
 }
 
+export function isTransport(trace: Trace, { span }: Message): boolean {
+  return trace.data.guide?.transport?.includes(trace.type(span.sent)) ?? false;
+}
+
 /** Returns the answers to the same broadcast that reached this answer's receiver before it. */
 export function listEarlierVotes(trace: Trace, { span, request, cause }: Message): Message[] {
   return ((request ?? cause)?.broadcast ?? [])
@@ -209,8 +213,10 @@ function findRequest(
   const to = trace.peerLane(span.sent);
   const hasOneReceiver = message.broadcast.every((one) => trace.peerLane(one.span.sent) === to);
   const goesBack = cause && !cause.request && trace.lane(cause.span.sent) === to;
-  if (goesBack && (subject === 0 ? hasOneReceiver : subject === getSubject(trace, cause)))
-    return cause;
+  // A subscription may release the first message, which is not its answer.
+  const isAnswer =
+    hasOneReceiver && cause && (!isTransport(trace, cause) || isTransport(trace, message));
+  if (goesBack && (subject === 0 ? isAnswer : subject === getSubject(trace, cause))) return cause;
   if (subject > 0 || replies[spanByEvent[span.from]!] === 1) return open;
   return subject < 0 && hasOneReceiver && open?.sequels.length === 0 ? open : undefined;
 }

@@ -1,9 +1,9 @@
 /** A lean overview: the few messages without which its key messages would mislead. */
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { BUDGETS, type Draft, type Round } from './draft.ts';
-import { isBroadcast, type Message } from './exchanges.ts';
+import { isBroadcast, isTransport, type Message } from './exchanges.ts';
 import { NEWS } from './news.ts';
-import { isTransport, type Folding } from './rule.ts';
+import type { Folding } from './rule.ts';
 
 /**
  * Adds the replies that end a drawn request's call, the rest of each drawn broadcast, the causes

@@ -10,9 +10,16 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { Budget } from './budget.ts';
-import { getList, isBroadcast, isRelay, listEarlierVotes, type Message } from './exchanges.ts';
+import {
+  getList,
+  isBroadcast,
+  isRelay,
+  listEarlierVotes,
+  isTransport,
+  type Message,
+} from './exchanges.ts';
 import { lacksFacts, NEWS } from './news.ts';
-import { getFolding, isTransport, type Folding } from './rule.ts';
+import { getFolding, type Folding } from './rule.ts';
 import { getDataNumber } from '../../../../sim-core/trace/details.ts';
 import { listHighlighted } from '../../trace-index/drawings.ts';
 import { completeStory } from './lean.ts';
@@ -72,6 +79,7 @@ export function selectOverview(
   }
   const rounds = groupRounds(trace, folding, inside, draft.front);
   for (const retry of listRetries(trace, folding, pinned, inside)) draft.complete([retry]);
+  draft.complete(listParallel(trace, pinned, inside));
   for (const source of listReadSources(traceIndex, inside, window)) draft.complete([source]);
   // A message from before the window would be only the tip of an arrow.
   const isInside = ({ span }: Message): boolean => trace.at(span.sent) >= window.from;
@@ -82,8 +90,11 @@ export function selectOverview(
   const votes = vote ? [vote, ...listEarlierVotes(trace, vote)] : [];
   if (isLean) {
     if (vote) draft.add(votes, BUDGETS.whole);
-    completeStory(traceIndex, draft, folding, rounds);
-    addOthers(draft, folding, listOthers().filter(isWhole), 0);
+    // Panels of logs leave the lanes half of the height, and show what the other messages do.
+    if (!options?.logs) {
+      completeStory(traceIndex, draft, folding, rounds);
+      addOthers(draft, folding, listOthers().filter(isWhole), 0);
+    }
     return { window, key, isLean, near: toSends(draft.front), faint: toSends(draft.faint) };
   }
   const begun = rounds.filter((round) => round.some(draft.has));
@@ -153,6 +164,19 @@ function listRetries(trace: Trace, { hasNews }: Folding, drawn: Round, all: Roun
       });
       return next && hasNews(next.span.until, VISIBLE) ? next : [];
     });
+}
+
+/** One drawn subscription would suggest that the receiver's other peers have sent none. */
+function listParallel(trace: Trace, drawn: Round, all: Round): Message[] {
+  return drawn
+    .filter((one) => isTransport(trace, one) && !one.request && one.series.length === 1)
+    .flatMap(({ kind, span: { sent, until } }) =>
+      all.filter(({ span, series, kind: other }) => {
+        const isAlike = other === kind && trace.peerLane(span.sent) === trace.peerLane(sent);
+        const isOnly = trace.lane(span.sent) !== trace.lane(sent) && series.length === 1;
+        return isAlike && isOnly && span.fate === 'delivered' && span.until < until;
+      }),
+    );
 }
 
 /** A client whose calls all had no arrow would seem idle. Returns the first result of each. */

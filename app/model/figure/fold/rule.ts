@@ -17,7 +17,14 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { filterIntervals, type Intervals } from '../../axis/intervals.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { getExchanges, isBroadcast, isRelay, type Exchanges, type Message } from './exchanges.ts';
+import {
+  getExchanges,
+  isBroadcast,
+  isRelay,
+  isTransport,
+  type Exchanges,
+  type Message,
+} from './exchanges.ts';
 import { findNews, lacksFacts, NEWS } from './news.ts';
 
 export interface Folding extends Exchanges {
@@ -138,10 +145,6 @@ function listFirstLosses(trace: Trace, messages: readonly Message[]): Message[] 
       }
       return !senders.has(trace.lane(sent)) && senders.add(trace.lane(sent));
     });
-}
-
-export function isTransport(trace: Trace, { span }: Message): boolean {
-  return trace.data.guide?.transport?.includes(trace.type(span.sent)) ?? false;
 }
 
 /** A listed reply brings its request. A list does not apply to a run that sends none of it. */

@@ -9,8 +9,7 @@ import { listEvidence, type FigureSource } from '../figure.ts';
 import { findStepMessages, listEnds } from '../plan.ts';
 import { getStorySteps, type Step } from '../steps.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
-import { getExchanges } from '../fold/exchanges.ts';
-import { isTransport } from '../fold/rule.ts';
+import { getExchanges, isTransport } from '../fold/exchanges.ts';
 
 export interface Frame {
   readonly steps: readonly Step[];

@@ -10,8 +10,8 @@ import { findStepMessages } from '../plan.ts';
 import { findHandlerStart, listSentMessages, type Frame } from './frames.ts';
 import { listArrowSpans } from '../arrows.ts';
 import { fitsBudget, type Budget } from '../fold/budget.ts';
-import { getExchanges, type Message } from '../fold/exchanges.ts';
-import { getFolding, isTransport, type Folding } from '../fold/rule.ts';
+import { getExchanges, isTransport, type Message } from '../fold/exchanges.ts';
+import { getFolding, type Folding } from '../fold/rule.ts';
 import { NEWS } from '../fold/news.ts';
 
 export interface FrameSubject extends Frame {

@@ -1,10 +1,13 @@
 /** Layout of the drawings that cross lanes: cuts, quorums, and highlights of messages. */
 import { between, boxAround, line, longestSegment } from '../../../model/canvas/geometry.ts';
+import type { Point } from '../../../model/canvas/geometry.ts';
 import { findFirst } from '../../../model/canvas/label-placer.ts';
 import { findCrossing, getDrawings, type DrawnItem } from '../../../model/trace-index/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
+import type { Row } from '../../plot/row-layout.ts';
 import { getArrowLayout, type ArrowMark } from '../placement/arrow-layout.ts';
 import { isCrossed } from '../placement/clear-spots.ts';
+import { getLaneBoxes } from '../placement/lane-boxes.ts';
 import { getStem, placeNear, type Annotation, type AnnotationKind } from './annotation.ts';
 
 const MEMBER_SIZE = 12;
@@ -41,13 +44,35 @@ export function layOutQuorum(
     return { kind: 'quorum', event, paths: label ? [getStem(edge, label)] : [], boxes: [], label };
   }
   const members = plot.rows.filter((row) => row.first && nodes.includes(row.name));
-  const boxes = members.map(({ y }) => boxAround({ x, y }, MEMBER_SIZE, MEMBER_SIZE));
+  const locate = (row: Row): Point => {
+    const answer = members.includes(row) ? findOutdatedAnswer(drawing, event, row.lane) : undefined;
+    return { x: answer === undefined ? x : plot.xOf(answer), y: row.y };
+  };
+  const boxes = members.map((row) => boxAround(locate(row), MEMBER_SIZE, MEMBER_SIZE));
   for (const box of boxes) placer.block(box);
   const joined = plot.rows.filter((row) => members.includes(row) || row.lane === lane);
   const label = findFirst(members, (row) =>
-    placeNear(drawing, name, 'words', { ...row, x, side: -1 }),
+    placeNear(drawing, name, 'words', { ...row, ...locate(row), side: -1 }),
   );
-  return { kind: 'quorum', event, paths: [joined.map(({ y }) => ({ x, y }))], boxes, label };
+  return { kind: 'quorum', event, paths: [joined.map(locate)], boxes, label };
+}
+
+/**
+ * Returns the send of a member's last message to the quorum's node, if the member's value has
+ * changed since. A square on the newer value would say that the quorum saw it.
+ */
+function findOutdatedAnswer(drawing: Drawing, quorum: number, lane: number): number | undefined {
+  const { trace, spans } = drawing.traceIndex;
+  const answer = spans.messages.findLast(({ sent, until, fate }) => {
+    const isOnLink = trace.lane(sent) === lane && trace.peerLane(sent) === trace.lane(quorum);
+    return isOnLink && fate === 'delivered' && until < quorum;
+  });
+  const isOutdated = getLaneBoxes(drawing).values.some(({ interval }) => {
+    return (
+      answer && interval.lane === lane && answer.sent < interval.step && interval.step < quorum
+    );
+  });
+  return isOutdated ? answer?.sent : undefined;
 }
 
 /** Highlights the lies, and the messages that cross one of these cuts. */
