@@ -209,10 +209,8 @@ export class PaxosCommentator implements Commentator {
       return tellTurn(event, '', tellStep(`the value ${name} is chosen`, describeVotes(choice)));
     const isBetween = (flaw: { ballot: number }) =>
       (flaw.ballot - first.ballot) * (flaw.ballot - ballot) <= 0;
-    const forgetful = formatList([...this.forgetful].sort());
-    const amnesia = `${forgetful} lost all promises and votes in a crash`;
     const flaw = this.flaws.findLast(isBetween) ?? this.flaws.at(-1);
-    this.cause = flaw?.clause ?? (forgetful && amnesia);
+    this.cause = flaw?.clause ?? this.describeAmnesia();
     return tellViolation(event, 'agreement', toStep(this.summariseChoices()));
   }
 
@@ -233,10 +231,15 @@ export class PaxosCommentator implements Commentator {
     const text = `the value ${nameValue(choice.value)} is chosen`;
     const events = choice.votes.map(({ index }) => index);
     const { stall, obstacles } = this.findUnfinished(scene);
-    if (!stall)
-      return { ...toOutcome(text, [describeVotes(choice), ...listFaults(scene)]), events };
-    const clauses = [...obstacles, describeVotes(choice)];
+    const votes = [describeVotes(choice), this.describeAmnesia()];
+    if (!stall) return { ...toOutcome(text, [...votes, ...listFaults(scene)]), events };
+    const clauses = [...obstacles, ...votes];
     return { ...toOutcome(`${text}, but ${stall}`, clauses, stall), events };
+  }
+
+  private describeAmnesia(): string {
+    const forgetful = formatList([...this.forgetful].sort());
+    return forgetful && `${forgetful} lost all promises and votes in a crash`;
   }
 
   /** Finds the proposers that go on after a value is chosen, and cannot learn of it. */

@@ -96,7 +96,7 @@ export class QuorumCommentator implements Commentator {
       ...listOutages(scene, scene.nodes),
       ...['reader', 'writer'].flatMap((one) => listOutages(scene, listRunning(scene), one)),
       ...scene.held.slice(0, 1).map((held) => describeHold(held)),
-      isSpared ? 'the other two replicas are a quorum' : '',
+      isSpared ? 'the other two replicas are a majority' : '',
       this.hasWriterRestarted ? 'the writer lost its count of versions in a crash' : '',
       describeCopies(
         listRunning(scene).map((node) => [node, readCopy(node, scene)]),

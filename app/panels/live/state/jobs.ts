@@ -9,7 +9,9 @@ import { limitCells, type StateCell, type StateRow, type StateSheet } from './sh
 export function describeJobs(ring: JobRing, places: number, limit?: number): StateSheet {
   const members = ring.members.map((member) => describeMember(ring, member, places, limit));
   const hasRepeats = members.some(({ cells }) => cells.some(({ color }) => color === 'bad'));
-  const title = `Jobs. Grey: done.${hasRepeats ? ' Red: run twice.' : ''}`;
+  // A member that is paused within a job may never finish it.
+  const verb = ring.jobs.some(({ done }) => done.length > 1) ? 'run' : 'begun';
+  const title = `Jobs. Grey: done.${hasRepeats ? ` Red: ${verb} twice.` : ''}`;
   return { shape: 'jobs', title, rows: [...describeMaster(ring), ...members] };
 }
 

@@ -43,7 +43,7 @@ describe('a ring', () => {
     expect(judgeEvents(theRingResumes(2), [resumes('A'), resumes('B')])).toMatchObject({
       outcome: 'violated',
       witness: [1],
-      sentence: 'Jobs 1 and 2 were never run.',
+      sentence: 'Jobs 1 and 2 were never finished.',
     });
   });
 });

@@ -151,7 +151,8 @@ export function theRingResumes(jobs: number): Claim {
         verdict(run) {
           if (missing.size === 0) return holds(`All ${jobs} jobs were run.`, jobs, [last]);
           const subjects = [...missing].map((job) => `job ${job}`);
-          return judgeMissingEvent(`${formatJobs([...missing])} never run.`, run, { subjects });
+          const sentence = `${formatJobs([...missing])} never finished.`;
+          return judgeMissingEvent(sentence, run, { subjects });
         },
       };
     },

@@ -35,6 +35,8 @@ test.each([
   ['raft/new-voter', 'a-voter-at-once', 1, [235, 'isolate S2']],
   ['raft/stale-read', 'local', 1, [328, 'crash S1']],
   ['ring/lost-release', 'the-advice', 1, [459, 'crash Master']],
+  ['ring/job-under-lock', 'reads-again', 1, [100, 'isolate D']],
+  ['proxy/notification', 'send', 1, [24, 'isolate master']],
   ['locks/lock-order', 'ordered', 1, [193, 'crash process']],
   ['classics/causal-broadcast', 'causal', 1, [2, 'isolate Bob']],
 ])('%s (%s) tells the outcome of a fault', (...run) => {

@@ -313,7 +313,7 @@ export const QUORUM_SENTENCES: readonly Sentence[] = [
     'the read had returned without waiting for this',
     'nothing is sent again',
   ),
-  says('the other two replicas are a quorum', (past) => {
+  says('the other two replicas are a majority', (past) => {
     const replicas = ['R1', 'R2', 'R3'].filter((node) => getStatus(past, node) === 'up');
     return replicas.filter((node) => !isCut(past, node, 'reader')).length === 2;
   }),

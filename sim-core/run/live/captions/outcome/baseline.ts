@@ -1,4 +1,5 @@
 /** The run without the user's edits. It shows what they have cost, and what they have not. */
+import { getFields } from '../../../../base/text/fields.ts';
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { Lesson } from '../../../../lesson/lesson.ts';
 import { isObservationIn } from '../../../../lesson/observation.ts';
@@ -10,6 +11,8 @@ import type { Call } from '../narrator.ts';
 export interface Baseline {
   /** The `end` of each call that succeeds, without the routine ones. */
   readonly successes: readonly TraceEvent[];
+  /** The number of jobs that are run. */
+  readonly jobs: number;
   /** True if the same call begins at the same time there, and never ends. */
   isLeftOpen(call: Call): boolean;
   /** True if the receiver of such a message writes back there. */
@@ -28,8 +31,11 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
   const latest = new Map<string, string>();
   const answered = new Set<string>();
   const successes: TraceEvent[] = [];
+  const executed = new Set<string>();
   for (let index = 0; run && index < run.trace.length; index++) {
     const kind = run.trace.kind(index);
+    if (kind === 'fact' && run.trace.type(index) === 'executed')
+      executed.add(String(getFields(run.trace.event(index).data)['request']));
     if (kind !== 'begin' && kind !== 'end' && kind !== 'send') continue;
     const event = run.trace.event(index);
     const { node, peer, n, at, type, why } = event;
@@ -43,6 +49,7 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
   const findOwn = ({ claim }: Verdict) => run?.verdicts.find((one) => one.claim === claim);
   return {
     successes,
+    jobs: [...executed].filter(isJob).length,
     isLeftOpen: ({ node, name, begin }) => open.has(`${node} ${name} ${begin.at}`),
     isAnswered: ({ node, peer, type }) => answered.has(`${node} ${peer} ${type}`),
     isShared: (verdict) => findOwn(verdict)?.sentence === verdict.sentence,
@@ -52,4 +59,9 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
       return !isConflict && !isWatched;
     },
   };
+}
+
+/** A client's request has an id such as `A#2`, and a job has a name. */
+export function isJob(request: string): boolean {
+  return !request.includes('#');
 }

@@ -2,6 +2,7 @@
 import { getOrAdd } from '../../../../base/get-or-add.ts';
 import { getFields } from '../../../../base/text/fields.ts';
 import type { NodeId } from '../../../../base/names.ts';
+import type { Micros } from '../../../../base/time.ts';
 import { WaitForGraph } from '../../../../checkers/waiting/wait-for.ts';
 import type { NodeSpec } from '../../../../kernel/parts/part.ts';
 import type { TraceEvent } from '../../../../trace/event.ts';
@@ -23,8 +24,11 @@ export class Ledger {
   readonly partitions: TraceEvent[] = [];
   /** The messages that the user has dropped. */
   readonly dropped: TraceEvent[] = [];
-  /** The time of the user's latest fault. */
-  editedAt: number | null = null;
+  /** The times of the user's latest and first faults. */
+  editedAt: Micros | null = null;
+  firstEditedAt: Micros = Infinity;
+  /** The time of the latest execution. */
+  executedAt: Micros = 0;
   /** By node: its `leads` fact, while it believes that it leads. */
   private readonly leaders = new Map<NodeId, TraceEvent>();
   /** The `stands` facts since the latest election: their number, and each node's latest. */
@@ -76,10 +80,15 @@ export class Ledger {
     return leaders.find(({ node }) => this.telling.scene.getStatus(node) === 'up');
   }
 
+  seeEdit(at: Micros): void {
+    this.editedAt = at;
+    this.firstEditedAt = Math.min(this.firstEditedAt, at);
+  }
+
   see(event: TraceEvent): void {
     const { kind, node } = event;
     // An edit without a time is no action of the live run.
-    if (event.why === 'you') this.editedAt = event.at;
+    if (event.why === 'you') this.seeEdit(event.at);
     this.stops.see(event);
     this.locks.see(event);
     if (kind === 'fact') this.seeFact(event);
@@ -105,8 +114,10 @@ export class Ledger {
 
   private seeFact(event: TraceEvent): void {
     const { type, node } = event;
-    if (type === 'executed')
+    if (type === 'executed') {
       setLast(this.executed, String(getFields(event.data)['request']), event.index);
+      this.executedAt = event.at;
+    }
     if (type === 'stands' || type === 'resigns') this.leaders.delete(node);
     if (type === 'stands') {
       this.candidacies.count++;

@@ -73,7 +73,7 @@ export class Outcomes {
       this.isStanding = false;
       this.newsAt = now;
       this.latest = { ...draft, text, reason };
-      if (kind === 'action' && mark) this.ledger.editedAt = now;
+      if (kind === 'action' && mark) this.ledger.seeEdit(now);
       else if (kind === 'action') this.commandAt = now;
       if (kind !== 'finding' || !tone || claim === undefined) continue;
       const isViolation = tone === 'violated';

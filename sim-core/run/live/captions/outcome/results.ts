@@ -13,7 +13,7 @@ import { nameNode, startSentence } from '../node-words.ts';
 import { nameCall } from '../tell-calls.ts';
 import { tellFact } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
-import type { Baseline } from './baseline.ts';
+import { isJob, type Baseline } from './baseline.ts';
 import type { Statement } from './causes.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -95,8 +95,7 @@ export function listAchievements(
     return all.flatMap((text) => (text ? { text, events: [] } : []));
   };
   const [job = '', executedAt = 0] = [...ledger.executed].at(-1) ?? [];
-  // A client's request has an id such as `A#2`, and the calls already count those.
-  const isJob = job !== '' && !job.includes('#') && succeeded.length === 0;
+  const hasOnlyJobs = job !== '' && isJob(job) && succeeded.length === 0;
   const { size } = ledger.executed;
   const jobs = `${count(size, 'job')} ${size > 1 ? 'have' : 'has'} been run.`;
   // A goal that was met early says less than the work that has followed it.
@@ -106,7 +105,7 @@ export function listAchievements(
     ...texts(countCalls(ledger, scene)),
     ...reports.toReversed(),
     ...texts(isLate && !(isLiteral && succeeded.length > 0) ? met : undefined),
-    ...texts(isJob && !(isLate && met) ? jobs : undefined),
+    ...texts(hasOnlyJobs && !(isLate && met) ? jobs : undefined),
     ...succeeded.slice(-1).map((call) => describeResult(call, telling)),
     ...texts(leader && `${nameNode(leader.node)} leads ${term}.`),
   ];

@@ -109,6 +109,10 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
   const { obstacle } = stuck.find((one) => one.obstacle) ?? {};
   const hints = isPaused ? [] : [describeLastExchange(first.begin, ledger) ?? []].flat();
   const causes = obstacle ? [obstacle] : [...findFirstStop(ledger, telling), ...hints];
+  // Without the user's faults, the same call may wait for another reason.
+  const isEdited = obstacle?.events.some((event) => {
+    return (scene.findEvent(event)?.at ?? 0) >= ledger.firstEditedAt;
+  });
   const isOne = calls.length === 1;
   const stopped = isOne ? 'is stuck' : 'are stuck';
   const since = formatRoundedTime(first.begin.at);
@@ -118,7 +122,7 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
     text: `${nameCalls(calls, telling)} ${moment.isAtRest ? stopped : waiting}.`,
     events: calls.map(({ begin }) => begin.index),
     details: [...describeMinority(ledger, telling), ...causes],
-    isShared: calls.every((call) => moment.baseline.isLeftOpen(call)),
+    isShared: !isEdited && calls.every((call) => moment.baseline.isLeftOpen(call)),
     stall: `${count(calls.length, 'call')} ${verb}`,
   };
 }

@@ -10,6 +10,7 @@ import { MAX_OUTCOME_LENGTH, MAX_TEXT_LENGTH, type CaptionText } from '../captio
 import type { Outcome } from '../commentator.ts';
 import { nameNode, startSentence } from '../node-words.ts';
 import type { Telling } from '../telling.ts';
+import { isJob } from './baseline.ts';
 import { findFirstStop, hasOutage, listFaults, type Statement } from './causes.ts';
 import type { Ledger } from './ledger.ts';
 import { describeMissingCall, describeUnmet, listAchievements, listLosses } from './results.ts';
@@ -114,15 +115,11 @@ function listBlocked(
   return waits ? [{ ...waits, details: [...waits.details, ...stop] }] : [];
 }
 
-/** Nothing may be left open, and yet the later calls never begin. */
+/** Nothing may be left open, and yet the later calls or jobs never begin. */
 function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Finding[] {
-  const { isAtRest, baseline } = state;
-  const { ended, editedAt } = ledger;
-  const total = baseline.successes.length;
-  if (!isAtRest || editedAt === null || ended.ok >= total) return [];
-  const share = ended.ok === 0 ? 'none' : `only ${ended.ok}`;
-  const calls = `${share} of its ${total} calls ${ended.ok > 1 ? 'have' : 'has'}`;
-  const result = total > 1 ? `${calls} succeeded` : 'its call has not succeeded';
+  const { baseline } = state;
+  const result = ledger.editedAt === null ? '' : describeShortfall(state, ledger);
+  if (result === '') return [];
   const { scene } = telling;
   const waits = scene.nodes
     .flatMap((node) => (scene.getStatus(node) === 'up' ? ledger.stops.listUnanswered(node) : []))
@@ -132,11 +129,28 @@ function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Findi
       text: `${nameNode(node)} waits for ${nameNode(peer)}.`,
       events: [],
     }));
-  const missing = ended.ok > 0 ? describeMissingCall(baseline, ledger, telling) : [];
+  const missing = ledger.ended.ok > 0 ? describeMissingCall(baseline, ledger, telling) : [];
   const details = [...waits, ...findFirstStop(ledger, telling), ...missing];
   if (!hasOutage(ledger, scene))
     return [{ text: `The run is over, and ${result}.`, events: [], details }];
   return [{ text: `${STALLED}: ${result}.`, events: [], details, stall: STALLED }];
+}
+
+/** Returns '' if as much work is done as without the user's faults, or more may follow. */
+function describeShortfall(state: RunState, { ended, executed, executedAt }: Ledger): string {
+  const { isAtRest, isOver, now, patience, baseline } = state;
+  const format = (done: number, all: number, noun: string, verb: string): string => {
+    if (all === 1) return `its ${noun} has not ${verb}`;
+    const share = done === 0 ? 'none' : `only ${done}`;
+    return `${share} of its ${all} ${noun}s ${done > 1 ? 'have' : 'has'} ${verb}`;
+  };
+  const calls = baseline.successes.length;
+  if (isAtRest && ended.ok < calls) return format(ended.ok, calls, 'call', 'succeeded');
+  // Health checks keep a cluster busy, although its work has stopped.
+  const isIdle = isAtRest || (isOver && now - executedAt >= patience);
+  const jobs = [...executed.keys()].filter(isJob).length;
+  const lacksJobs = isIdle && calls === 0 && jobs < baseline.jobs;
+  return lacksJobs ? format(jobs, baseline.jobs, 'job', 'been run') : '';
 }
 
 const STALLED = 'The run has stalled';
