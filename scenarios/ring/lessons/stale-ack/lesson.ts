@@ -190,8 +190,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'sync_to-below-done' },
-          text: prose`For this round, the Master has counted a reply that A sent in an aborted one,
-            so the new list covers jobs that A has completed since.`,
+          text: prose`This round rests on A’s reply to an aborted one, so the new list covers jobs
+            that A has completed since.`,
           label: 'Finished jobs are reassigned',
           looksBeyond: true,
         },
