@@ -125,6 +125,7 @@ export function addCount(texts: readonly string[], { times, to, note }: Repeats)
   const receiver = to === null ? '' : ` to ${to}`;
   const text = texts.at(-1) ?? '';
   if (note) return [`${text}${receiver}, ${note}`];
-  const brief = `${text}${receiver} ×${times}`;
+  // "Reassign jobs > 9 to B" would make the receiver a part of the content.
+  const brief = `${text}${receiver && /\d$/.test(text) ? ',' : ''}${receiver} ×${times}`;
   return text.endsWith('?') ? [brief] : [`${text}, sent${receiver} ${formatTimes(times)}`, brief];
 }

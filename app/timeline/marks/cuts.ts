@@ -160,7 +160,7 @@ function layOutCut(drawing: Drawing, cut: LaneCut, post: number): CutMark {
 function listOpenings(drawing: Drawing, { left, right }: LaneCut, y: number): Point[] {
   const { front, faint } = getArrowLayout(drawing);
   return [...front, ...faint]
-    .filter(({ end }) => end !== 'lost')
+    .filter(({ end, delays }) => end !== 'lost' && delays.length === 0)
     .flatMap(({ points }) => pairs(points))
     .filter(([a, b]) => a.y < y !== b.y < y)
     .map(([a, b]) => ({ x: between(a, b, (y - a.y) / (b.y - a.y)).x, y }))

@@ -7,7 +7,7 @@ import {
 import { DEADLOCK, RESIZE_WAITS } from '../../protocol/claims/lock-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../../shared/vocabulary.ts';
 import { DOCUMENT } from '../../../shared/ring-document.ts';
-import { RESIZE_STARTS } from '../patterns.ts';
+import { replyArrives, RESIZE_STARTS } from '../patterns.ts';
 
 const wants = {
   kind: 'fact',
@@ -28,6 +28,7 @@ const resumes: Beat = {
   text: prose`B receives *resume*, because it has written the new list and every member has replied
     to the Master.`,
   label: 'The ring resumes',
+  messages: [{ ...replyArrives(2), peer: 'B' }],
 };
 
 const NOT_VIOLATED = prose`The job did not read the list again after the new list arrived, so it
