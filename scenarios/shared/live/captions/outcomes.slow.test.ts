@@ -35,7 +35,7 @@ test.each([
   ['raft/new-voter', 'a-voter-at-once', 1, [235, 'isolate S2']],
   ['raft/stale-read', 'local', 1, [328, 'crash S1']],
   ['ring/lost-release', 'the-advice', 1, [459, 'crash Master']],
-  ['ring/job-under-lock', 'reads-again', 1, [100, 'isolate D']],
+  ['ring/job-under-lock', 'reads-again', 19, [967, 'isolate D']],
   ['proxy/notification', 'send', 1, [24, 'isolate master']],
   ['locks/lock-order', 'ordered', 1, [193, 'crash process']],
   ['classics/causal-broadcast', 'causal', 1, [2, 'isolate Bob']],
@@ -53,7 +53,7 @@ test('a repair withdraws the outcome, and Finish keeps one that still stands', (
   expect(unwrap(healed.look(stuckAt)).narration.stall).toBe('2 calls are stuck');
   const finished = play(...run);
   unwrap(finished.finish());
-  expect(read(finished)).toMatch(/^2 calls are stuck: Finished/);
+  expect(read(finished)).toMatch(/^2 calls are stuck: Finished.*stuck\. .*FlowDB is cut off\./);
 });
 
 test('a held message that a crash loses is no longer held', () => {

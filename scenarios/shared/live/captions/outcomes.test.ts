@@ -93,3 +93,18 @@ test('the outcome has a time of its own, at which playback and stepping stop', (
   const next = unwrap(createLiveServer()([commit], request, narrateLesson));
   expect([next.at, next.narration.current]).toEqual([at, player.view.narration.current]);
 });
+
+test('a message that a crash has lost stays the cause after the restart', () => {
+  const deposit = load(`
+    const client = sim.role('client');
+    const bank = sim.role('bank');
+    client.onStart((me) => me.setTimer('pay', 5));
+    client.onTimer('pay', (me) => me.send(bank, 'deposit'));
+    bank.on('deposit', (me) => me.reply('done'));
+    client.on('done', (me) => me.record('answered'));
+    sim.atEnd('answered', ({ marks }) => marks.length > 0);`);
+  const { player, told } = play(deposit, 'crash bank', 100, 'restart bank', 100);
+  const cause = 'The bank crashed, and lost the client’s “deposit”.';
+  expect(told).toBe(`1 claim unmet so far: “answered” is false so far. ${cause}`);
+  expect(unwrap(player.finish()).narration.current.reason).toContain(cause);
+});

@@ -164,10 +164,10 @@ export class CaptionLog {
     return skipped.find((entry) => getRank(entry) > 0)?.at ?? change;
   }
 
-  /** Returns the time of the next outcome, which need not be the time of an event. */
+  /** Returns the time at which the next outcome is told or reworded, perhaps between events. */
   findNextOutcome(after: Micros): Micros | null {
-    const entry = this.history[countUntil(this.history, after)];
-    return entry?.isOutcome ? entry.at : null;
+    const change = this.changes[countUntil(this.changes, after)];
+    return change?.current?.isOutcome ? change.at : null;
   }
 
   /** Returns the most important entry of an instant. */

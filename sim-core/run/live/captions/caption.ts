@@ -41,7 +41,7 @@ export interface Race {
 export const MAX_TEXT_LENGTH = 76;
 export const MAX_REASON_LENGTH = 110;
 /** An outcome stays on the screen, so its reason may be longer, in a smaller font. */
-export const MAX_OUTCOME_LENGTH = 150;
+export const MAX_OUTCOME_LENGTH = 170;
 
 export const MAX_HISTORY = 60;
 /** A busy episode keeps more, because its discs are numbered from its first caption. */

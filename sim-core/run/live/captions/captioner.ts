@@ -67,8 +67,8 @@ export class Captioner implements Telling {
   private hasEnteredState = false;
   private violation: Draft | null = null;
   private trace: Trace | null = null;
-  /** The outcome that is told at its time, unless something happens before. */
-  private planned: TimedOutcome | null = null;
+  /** The outcomes that are told at their times, unless something happens before. */
+  private planned: readonly TimedOutcome[] = [];
   /** The entry of the outcome that stands. */
   private outcome: Caption | null = null;
 
@@ -115,33 +115,35 @@ export class Captioner implements Telling {
   endInstant(instant: Instant, breaches: readonly Verdict[]): void {
     this.passTime(instant.now - 1);
     if (this.pending.size + breaches.length > 0 || this.hasEnteredState) this.tellInstant(breaches);
-    this.planned = this.script?.planOutcome(instant) ?? null;
+    this.planned = this.script?.planOutcome(instant) ?? [];
     this.passTime(instant.now);
   }
 
-  /** Tells the planned outcome if it is due by a time, up to which nothing else has happened. */
+  /** Tells the outcomes that are due by a time, up to which nothing else has happened. */
   passTime(until: Micros): void {
     const { planned, script, log, intro } = this;
-    if (!planned || !script || planned.at > until) return;
-    this.planned = null;
-    const { at, stall } = planned;
-    const draft = script.reword(planned.draft);
-    const isNew = script.beginOutcome();
-    const entry = isNew || !this.outcome ? log.addOutcome(draft, at) : this.outcome;
-    this.outcome = entry;
-    log.show({ at, intro, current: toCaption(draft, entry.id, entry.at), ...(stall && { stall }) });
+    if (!script || (planned[0]?.at ?? Infinity) > until) return;
+    this.planned = planned.filter(({ at }) => at > until);
+    for (const { at, stall, draft } of planned.filter((one) => one.at <= until)) {
+      const worded = script.reword(draft);
+      const isNew = script.beginOutcome();
+      const entry = isNew || !this.outcome ? log.addOutcome(worded, at) : this.outcome;
+      this.outcome = entry;
+      const current = toCaption(worded, entry.id, entry.at);
+      log.show({ at, intro, current, ...(stall && { stall }) });
+    }
   }
 
   /** The time of the next outcome, if it comes before the next instant. */
   get outcomeAt(): Micros | null {
-    return this.planned?.at ?? null;
+    return this.planned[0]?.at ?? null;
   }
 
   /** Returns the narration of the run if it is finished now. It tells every violation. */
   finish(result: RunResult, instant: Instant): Narration {
     const { script, log, guide } = this;
     const { intro, history, current: shown, stall: waiting } = log.read(instant.now);
-    const drafts = this.tellViolations(result);
+    const drafts = this.tellViolations(result, instant);
     const clean = drafts.length === 0 && script?.tellCleanEnd(result.verdicts, instant);
     if (drafts.length === 0) drafts.push(clean ? clean.draft : tellCleanEnd(result, guide, shown));
     const last = drafts.map((draft, n) => {
@@ -318,7 +320,7 @@ export class Captioner implements Telling {
    * Tells the violations of a finished run that no caption has told, and the main one last. It
    * changes nothing, because the run can be opened again.
    */
-  private tellViolations(result: RunResult): Draft[] {
+  private tellViolations(result: RunResult, instant: Instant): Draft[] {
     const { prepared, guide, violation } = this;
     const found = result.verdicts
       .flatMap((verdict) => tellVerdict(verdict, prepared, guide) ?? [])
@@ -327,7 +329,9 @@ export class Captioner implements Telling {
     if (!first) return [];
     const told = found.find(({ claim }) => claim === violation?.claim);
     const isKept = violation && told && !this.script;
-    const { mark: _, ...draft } = isKept ? violation : this.explainEnd(told ?? first, result);
+    const { mark: _, ...draft } = isKept
+      ? violation
+      : this.explainEnd(told ?? first, result, instant);
     const untold = found
       .filter((one) => one !== (told ?? first) && !this.breached.has(one.claim ?? ''))
       .map(({ mark: __, ...one }) => one);
@@ -335,12 +339,12 @@ export class Captioner implements Telling {
   }
 
   /** The narrator may know the bug behind a lack of progress. */
-  private explainEnd(generic: Draft, result: RunResult): Draft {
+  private explainEnd(generic: Draft, result: RunResult, instant: Instant): Draft {
     const verdict = result.verdicts.find(({ claim }) => claim === generic.claim);
     const draft = verdict && this.narrator.tellFinding?.(verdict, this.scene, generic);
     if (draft && draft !== generic) return draft;
     const blamed = blameAssumption(generic, this.prepared, result);
-    return (verdict && this.script?.explainEnd(blamed, verdict)) ?? blamed;
+    return (verdict && this.script?.explainEnd(blamed, verdict, instant)) ?? blamed;
   }
 }
 

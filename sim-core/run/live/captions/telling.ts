@@ -54,12 +54,12 @@ export interface ScriptNarrator extends Narrator {
   see(event: TraceEvent, entered?: readonly string[]): boolean;
   /** Returns all captions of the instant, given its actions and findings. */
   tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[];
-  /** Returns the outcome if it stands and has changed, or becomes due before the next instant. */
-  planOutcome(instant: Instant): TimedOutcome | null;
+  /** Lists the wordings of the outcome from now until the next instant, in order. */
+  planOutcome(instant: Instant): readonly TimedOutcome[];
   /** Lets the outcome stand until there is news. Returns false if it stood already. */
   beginOutcome(): boolean;
   /** Fits any caption to the screen. */
   reword<Words extends CaptionText>(words: Words): Words;
-  explainEnd(draft: Draft, verdict: Verdict): Draft;
+  explainEnd(draft: Draft, verdict: Verdict, instant: Instant): Draft;
   tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): TimedOutcome;
 }

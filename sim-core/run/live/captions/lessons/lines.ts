@@ -53,7 +53,7 @@ export function toPlainWords(words: string): string {
       return meaning === undefined || isEnclosed(all, index) ? (meaning ?? word) : `“${meaning}”`;
     })
     .replace(/returns (?=\w+#\d)/, 'returns the result of ')
-    .replace(/(?:\w+’s )?(?:(?:[Rr]equest|[Jj]ob) )?\b(\w+)#(\d+)/g, '$1’s request $2');
+    .replace(/(?:\w+['’]s )?(?:(?:[Rr]equest|[Jj]ob) )?\b(\w+)#(\d+)/g, '$1’s request $2');
 }
 
 /** True inside quotation marks or brackets. */

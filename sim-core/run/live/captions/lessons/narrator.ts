@@ -177,7 +177,7 @@ class LessonNarrator implements ScriptNarrator {
     return drafts;
   }
 
-  planOutcome(instant: Instant): TimedOutcome | null {
+  planOutcome(instant: Instant): TimedOutcome[] {
     return this.outcomes.plan(instant);
   }
 
@@ -195,16 +195,15 @@ class LessonNarrator implements ScriptNarrator {
     return { ...words, ...fitLines(plain, limit) };
   }
 
-  explainEnd(draft: Draft, verdict: Verdict): Draft {
+  explainEnd(draft: Draft, verdict: Verdict, instant: Instant): Draft {
     const own = this.commentator?.tellEnd?.(verdict, this.telling.scene);
     // A broken assumption stays the reason.
     if (own) return { ...draft, ...own, ...(draft.isUncut && { reason: draft.reason }) };
     const line = this.causes.get(verdict.claim) ?? this.script.findLastLine(verdict);
     const fits = line && keepSentences(line.text) !== '';
-    return {
-      ...draft,
-      reason: explainFinding(draft, verdict, fits ? line : undefined, this.telling),
-    };
+    const reason = explainFinding(draft, verdict, fits ? line : undefined, this.telling);
+    const told = { ...draft, reason };
+    return draft.isUncut ? told : this.outcomes.explainEnd(told, verdict, instant);
   }
 
   tellCleanEnd(verdicts: readonly Verdict[], instant: Instant): TimedOutcome {

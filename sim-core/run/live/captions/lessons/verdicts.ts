@@ -6,8 +6,8 @@ import { toClause } from '../../../story/beat.ts';
 import { formatPosition } from '../../../story/operations.ts';
 import { rankVerdicts } from '../../../story/verdicts.ts';
 import { describeVerdict, nameClaim } from '../findings.ts';
-import type { Draft, Scene } from '../narrator.ts';
-import { nameNodes, startSentence } from '../node-words.ts';
+import type { Draft } from '../narrator.ts';
+import { startSentence } from '../node-words.ts';
 import { explainEvent } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
 import { breakLines, keepSentences } from './lines.ts';
@@ -82,31 +82,13 @@ export function summariseVerdicts(
 function describeCause(verdict: Verdict, telling: Telling, isRepeat = false): string {
   const { sentence, witness, kind } = verdict;
   const { scene, guide } = telling;
-  const outages = kind === 'eventually' ? listOutages(scene) : [];
   const headline = `${verdict.headline ?? describeVerdict(verdict, false, guide)}: `;
-  if (!sentence.startsWith(headline)) return [sentence, ...outages].join(' ');
+  if (!sentence.startsWith(headline)) return sentence;
   // A protocol's claim only lists the values that it read, so its last step has to say why.
   const last = kind === 'eventually' ? undefined : scene.findEvent(witness.at(-1) ?? -1);
   const step = last ? explainEvent(last, telling) : '';
   const values = sentence.slice(headline.length);
   const isPlain = !values.includes('{') && keepSentences(values) !== '';
-  const sentences = [isRepeat && isPlain ? '' : step, isPlain ? values : '', ...outages].filter(
-    Boolean,
-  );
+  const sentences = [isRepeat && isPlain ? '' : step, isPlain ? values : ''].filter(Boolean);
   return sentences.map(startSentence).join(' ') || 'Inspect shows the values that it read.';
-}
-
-/** Lists the faults that are still in force, which may be why something has not happened. */
-function listOutages(scene: Scene): string[] {
-  const { nodes, held } = scene;
-  const stopped = (['down', 'paused'] as const).flatMap((status) => {
-    const all = nodes.filter((node) => scene.getStatus(node) === status);
-    return all.length === 0 ? [] : `${nameNodes(all)} ${all.length > 1 ? 'are' : 'is'} ${status}.`;
-  });
-  const isCut = nodes.some((from) => nodes.some((to) => scene.isCut(from, to)));
-  return [
-    ...stopped.map(startSentence),
-    ...(isCut ? ['A partition has not healed.'] : []),
-    ...(held.length > 0 ? [`You still hold ${count(held.length, 'message')}.`] : []),
-  ];
 }

@@ -5,6 +5,7 @@ import type { Lesson } from '../../../../lesson/lesson.ts';
 import { isObservationIn } from '../../../../lesson/observation.ts';
 import { isLeftOpen, type TraceEvent } from '../../../../trace/event.ts';
 import type { Guide } from '../../../../trace/guide.ts';
+import type { Trace } from '../../../../trace/trace.ts';
 import type { WatchedRun } from '../../../story/beat.ts';
 import type { Call } from '../narrator.ts';
 
@@ -15,7 +16,7 @@ export interface Baseline {
   readonly jobs: number;
   /** True if the same call begins at the same time there, and never ends. */
   isLeftOpen(call: Call): boolean;
-  /** True if the receiver of such a message writes back there. */
+  /** True if such a message gets an answer there. */
   isAnswered(send: TraceEvent): boolean;
   /** True if the claim is violated there in the same way. */
   isShared(verdict: Verdict): boolean;
@@ -27,8 +28,6 @@ export interface Baseline {
 export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guide): Baseline {
   const begins = new Map<string, number>();
   const open = new Set<string>();
-  /** By link: the type of its latest message. */
-  const latest = new Map<string, string>();
   const answered = new Set<string>();
   const successes: TraceEvent[] = [];
   const executed = new Set<string>();
@@ -40,8 +39,8 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
     const event = run.trace.event(index);
     const { node, peer, n, at, type, why } = event;
     if (kind === 'send') {
-      answered.add(`${peer} ${node} ${latest.get(`${peer} ${node}`)}`);
-      latest.set(`${node} ${peer}`, type);
+      const request = findReceived(run.trace, event);
+      if (request?.peer === peer) answered.add(`${peer} ${node} ${request.type}`);
     } else if (kind === 'begin') begins.set(`${node} ${n}`, at);
     else if (isLeftOpen(event)) open.add(`${node} ${type} ${begins.get(`${node} ${n}`)}`);
     else if (why === 'ok' && !guide.steps?.routine?.includes(type)) successes.push(event);
@@ -64,4 +63,17 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
 /** A client's request has an id such as `A#2`, and a job has a name. */
 export function isJob(request: string): boolean {
   return !request.includes('#');
+}
+
+/** A periodic timer has a chain of causes as long as the run. */
+const MAX_CAUSES = 40;
+
+/** Returns the delivery that has led a node to send a message, also by way of its timers. */
+function findReceived(trace: Trace, send: TraceEvent): TraceEvent | null {
+  let event = send.cause;
+  for (let depth = 0; event >= 0 && depth < MAX_CAUSES; depth++) {
+    if (trace.kind(event) === 'deliver') return trace.event(event);
+    event = trace.cause(event);
+  }
+  return null;
 }

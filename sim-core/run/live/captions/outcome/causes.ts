@@ -57,11 +57,12 @@ export function findObstacle(
   return null;
 }
 
-/** Returns the oldest message that a fault has stopped for good, or still stops. */
+/** Returns the oldest message that a fault still stops, or else the first that the user's lost. */
 export function findFirstStop(ledger: Ledger, telling: Telling): Statement[] {
   const stop = ledger.stops.all.find(({ first }) => first.why !== 'loss');
   const hasFault = hasOutage(ledger, telling.scene) || ledger.dropped.length > 0;
-  return stop && hasFault ? [describeStop(stop.first, ledger, telling)] : [];
+  const fate = stop && hasFault ? stop.first : ledger.firstLoss;
+  return fate ? [describeStop(fate, ledger, telling)] : [];
 }
 
 /** @param fate the event that stopped the message */

@@ -24,6 +24,8 @@ export class Ledger {
   readonly partitions: TraceEvent[] = [];
   /** The messages that the user has dropped. */
   readonly dropped: TraceEvent[] = [];
+  /** The first message that a crash or a partition has lost since the user's first fault. */
+  firstLoss: TraceEvent | null = null;
   /** The times of the user's latest and first faults. */
   editedAt: Micros | null = null;
   firstEditedAt: Micros = Infinity;
@@ -91,6 +93,8 @@ export class Ledger {
     if (event.why === 'you') this.seeEdit(event.at);
     this.stops.see(event);
     this.locks.see(event);
+    const isLoss = kind === 'lose' && (event.why === 'down' || event.why === 'partition');
+    if (isLoss && this.editedAt !== null) this.firstLoss ??= event;
     if (kind === 'fact') this.seeFact(event);
     else if (kind === 'end') this.seeResult(event);
     else if (kind === 'send')

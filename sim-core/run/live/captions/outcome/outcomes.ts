@@ -16,7 +16,7 @@ import { startSentence } from '../node-words.ts';
 import type { Instant, Telling, TimedOutcome } from '../telling.ts';
 import { readBaseline, type Baseline } from './baseline.ts';
 import { Ledger, setLast } from './ledger.ts';
-import { summarise, type Summary, type ToldFinding } from './summarise.ts';
+import { describeCauses, summarise, type Summary, type ToldFinding } from './summarise.ts';
 
 /** Real seconds at normal speed. */
 const SECONDS = {
@@ -49,7 +49,6 @@ export class Outcomes {
   /** By claim: the latest finding. The latest of all comes last. */
   private readonly findings = new Map<string, ToldFinding & Pick<Draft, 'tone'>>();
   private baseline: Baseline | undefined;
-  private planned: Summary | undefined;
   private latest: Draft | null = null;
   private newsAt: Micros = 0;
   private commandAt: Micros | null = null;
@@ -85,24 +84,26 @@ export class Outcomes {
     }
   }
 
-  /** Returns the outcome if it stands and has changed, or becomes due before the next instant. */
-  plan(instant: Instant): TimedOutcome | null {
+  /** Lists the wordings of the outcome from now until the next instant, in order. */
+  plan(instant: Instant): TimedOutcome[] {
     const { now, next, isAtRest } = instant;
-    if (this.isStanding) {
-      const summary = this.summarise(instant, now);
-      const { text, reason, stall } = this.planned ?? {};
-      const isSame = summary.text === text && summary.reason === reason && summary.stall === stall;
-      return isSame ? null : this.planAt(summary, now);
-    }
+    const { pace, scriptEnds = 0 } = this.sources.settings;
+    const planned = this.isStanding ? [this.toTimed(this.summarise(instant, now), now)] : [];
     for (const at of this.listDueTimes(instant).filter((time) => time < next)) {
       const hasSettled = isAtRest || this.isOver(at);
-      if (!hasSettled && this.sources.script.isUnfolding) continue;
+      if (planned.length > 0 || (!hasSettled && this.sources.script.isUnfolding)) continue;
       const summary = this.summarise(instant, at);
       if (summary.isPlain ? hasSettled && this.needsResult(summary) : !this.isTold(summary))
-        return this.planAt(summary, at);
-      if (at === now) this.askedAt = now;
+        planned.push(this.toTimed(summary, at));
+      else if (at === now) this.askedAt = now;
     }
-    return null;
+    const [first] = planned;
+    if (!first || isAtRest) return planned;
+    // Time alone makes a wait long, and ends the lesson.
+    const later = [...new Set([now + SECONDS.silence * pace, scriptEnds])]
+      .filter((at) => first.at < at && at < next)
+      .sort((a, b) => a - b);
+    return [first, ...later.map((at) => this.toTimed(this.summarise(instant, at), at))];
   }
 
   /** Notes that a repeat has replaced the latest news on the screen. */
@@ -118,12 +119,33 @@ export class Outcomes {
     const { now: at } = instant;
     const summary = this.summarise({ ...instant, judge: () => [] }, at);
     const { stall, events = [] } = summary;
-    if (summary.isPlain || (keepsReason && !stall)) return { at, draft: end };
+    if (keepsReason && !stall) return { at, draft: end };
+    if (summary.isPlain) {
+      const result = this.ledger.editedAt === null ? '' : summary.text;
+      return { at, draft: { ...end, reason: `${end.reason} ${result}`.trim(), isOutcome: true } };
+    }
     const told = { ...end, text: `Finished, with no violation. ${summary.text}`, events };
     const draft: Draft = keepsReason
       ? told
       : { ...told, reason: summary.reason, isOutcome: true, ...(stall && STALLED) };
     return { at, draft, ...(stall && { stall }) };
+  }
+
+  /** Adds to the last caption of a run with a violation who is stuck, and which faults matter. */
+  explainEnd(end: Draft, { claim, kind, headline }: Verdict, instant: Instant): Draft {
+    const { ledger, telling } = this;
+    if (ledger.editedAt === null && kind !== 'eventually') return end;
+    const isTold = this.findings.has(claim);
+    const summary = !isTold && this.summarise({ ...instant, judge: () => [] }, instant.now);
+    if (summary && summary.stall) {
+      const { text, reason, events = [] } = summary;
+      return { ...end, reason: `${text} ${reason}`, events, isOutcome: true };
+    }
+    const causes = describeCauses(ledger, telling, !isTold);
+    // The values that a protocol's claim has read say less than the fault.
+    const sentences =
+      headline === undefined || isTold ? [end.reason, causes] : [causes, end.reason];
+    return { ...end, reason: sentences.join(' ').trim(), isOutcome: true };
   }
 
   /** A protocol that never rests has no script to wait for. */
@@ -186,9 +208,8 @@ export class Outcomes {
     return summarise(state, this.ledger, this.telling);
   }
 
-  private planAt(summary: Summary, at: Micros): TimedOutcome {
+  private toTimed(summary: Summary, at: Micros): TimedOutcome {
     const { text, reason, events, stall, isPlain } = summary;
-    this.planned = summary;
     const findings = isPlain ? [] : [...this.findings];
     const [claim, finding] =
       findings.findLast(([, one]) => one.isViolation) ?? findings.at(-1) ?? [];

@@ -88,11 +88,13 @@ function isBlocked(node: string, wait: Fields, types: readonly string[], ledger:
 
 function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Finding | null {
   const { scene } = telling;
-  const isSuspect = moment.isOver || hasOutage(ledger, scene) || ledger.dropped.length > 0;
+  const hasFault = hasOutage(ledger, scene) || ledger.dropped.length > 0;
   const stuck = scene.calls.flatMap((call) => {
     if (ledger.isRoutine(call)) return [];
     const isPaused = scene.getStatus(call.node) === 'paused';
     const obstacle = isPaused ? null : findObstacle(call.begin, ledger, telling);
+    // The lesson's end is no deadline for the user's own command.
+    const isSuspect = hasFault || (moment.isOver && !call.command);
     const isLong = isSuspect && moment.now - call.begin.at >= moment.patience;
     // A socket may keep the request until it can connect.
     const peers = [...(ledger.sent.get(call.node)?.keys() ?? [])].filter(
@@ -108,7 +110,7 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
   const isPaused = scene.getStatus(first.node) === 'paused';
   const { obstacle } = stuck.find((one) => one.obstacle) ?? {};
   const hints = isPaused ? [] : [describeLastExchange(first.begin, ledger) ?? []].flat();
-  const causes = obstacle ? [obstacle] : [...findFirstStop(ledger, telling), ...hints];
+  const causes = obstacle ? [obstacle] : [...hints, ...findFirstStop(ledger, telling)];
   // Without the user's faults, the same call may wait for another reason.
   const isEdited = obstacle?.events.some((event) => {
     return (scene.findEvent(event)?.at ?? 0) >= ledger.firstEditedAt;

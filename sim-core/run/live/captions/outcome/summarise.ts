@@ -80,6 +80,17 @@ export function summarise(state: RunState, ledger: Ledger, telling: Telling): Su
   return { ...compose(first, reasons), isPlain: false, ...(stall && { stall }) };
 }
 
+/** Lists the run's faults, and perhaps the first message that one of them has stopped. */
+export function describeCauses(ledger: Ledger, telling: Telling, namesMessage: boolean): string {
+  const stop = namesMessage ? findFirstStop(ledger, telling) : [];
+  const faults = listFaults(
+    ledger,
+    telling,
+    stop.flatMap(({ events }) => events),
+  );
+  return [...stop, ...faults].map(({ text }) => startSentence(text)).join(' ');
+}
+
 /** Tells a run in which nothing is stuck or violated. */
 function tellResult(
   state: RunState,
@@ -118,19 +129,25 @@ function listBlocked(
 /** Nothing may be left open, and yet the later calls or jobs never begin. */
 function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Finding[] {
   const { baseline } = state;
-  const result = ledger.editedAt === null ? '' : describeShortfall(state, ledger);
-  if (result === '') return [];
+  if (ledger.editedAt === null) return [];
+  const result = describeShortfall(state, ledger);
   const { scene } = telling;
   const waits = scene.nodes
     .flatMap((node) => (scene.getStatus(node) === 'up' ? ledger.stops.listUnanswered(node) : []))
     .filter((send) => !scene.canReach(send.node, send.peer) && baseline.isAnswered(send))
+    .filter(({ at }) => result !== '' || isIdle(state, Math.max(at, ledger.executedAt)))
     .slice(0, 1)
     .map(({ node, peer }) => ({
       text: `${nameNode(node)} waits for ${nameNode(peer)}.`,
       events: [],
     }));
+  const stop = findFirstStop(ledger, telling);
+  // A cluster that serves its clients need not wait for an absent server.
+  const isServing = !state.isAtRest && ledger.ended.all > 0;
+  if (result === '')
+    return isServing ? [] : waits.map((one) => ({ ...one, details: stop, stall: STALLED }));
   const missing = ledger.ended.ok > 0 ? describeMissingCall(baseline, ledger, telling) : [];
-  const details = [...waits, ...findFirstStop(ledger, telling), ...missing];
+  const details = [...waits, ...stop, ...missing];
   if (!hasOutage(ledger, scene))
     return [{ text: `The run is over, and ${result}.`, events: [], details }];
   return [{ text: `${STALLED}: ${result}.`, events: [], details, stall: STALLED }];
@@ -138,7 +155,7 @@ function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Findi
 
 /** Returns '' if as much work is done as without the user's faults, or more may follow. */
 function describeShortfall(state: RunState, { ended, executed, executedAt }: Ledger): string {
-  const { isAtRest, isOver, now, patience, baseline } = state;
+  const { isAtRest, baseline } = state;
   const format = (done: number, all: number, noun: string, verb: string): string => {
     if (all === 1) return `its ${noun} has not ${verb}`;
     const share = done === 0 ? 'none' : `only ${done}`;
@@ -146,11 +163,14 @@ function describeShortfall(state: RunState, { ended, executed, executedAt }: Led
   };
   const calls = baseline.successes.length;
   if (isAtRest && ended.ok < calls) return format(ended.ok, calls, 'call', 'succeeded');
-  // Health checks keep a cluster busy, although its work has stopped.
-  const isIdle = isAtRest || (isOver && now - executedAt >= patience);
   const jobs = [...executed.keys()].filter(isJob).length;
-  const lacksJobs = isIdle && calls === 0 && jobs < baseline.jobs;
+  const lacksJobs = isIdle(state, executedAt) && calls === 0 && jobs < baseline.jobs;
   return lacksJobs ? format(jobs, baseline.jobs, 'job', 'been run') : '';
+}
+
+/** Health checks keep a cluster busy, although nothing has happened since a time. */
+function isIdle({ isAtRest, isOver, now, patience }: Moment, since: Micros): boolean {
+  return isAtRest || (isOver && now - since >= patience);
 }
 
 const STALLED = 'The run has stalled';
