@@ -65,7 +65,8 @@ test('every lesson has a row in a table of docs/systems', () => {
     .filter((file) => file.startsWith('docs/systems/'))
     .flatMap((file) => read(file).match(/^\|.*/gm) ?? []);
   const ids = SCENARIOS.map(({ lesson }) => lesson.id);
-  expect(ids.filter((id) => !rows.some((row) => row.includes(`\`#/${id}\``)))).toEqual([]);
+  const linked = rows.flatMap((row) => row.match(/(?<=`#\/)[^`?]+/g) ?? []);
+  expect(ids.filter((id) => !linked.includes(id))).toEqual([]);
 });
 
 test.for(listExamples('protocol'))('the protocol $name passes its check', async ({ text }) => {

@@ -47,11 +47,9 @@ const MIN_CANDIDACIES = 3;
 
 /** The most important comes first. */
 export function listStalls(moment: Moment, ledger: Ledger, telling: Telling): Finding[] {
-  return [
-    findStuckCalls(moment, ledger, telling),
-    findLockWait(moment, ledger, telling),
-    findFailedElections(ledger, telling),
-  ].filter((one) => one !== null);
+  return [findStuckCalls(moment, ledger, telling), findFailedElections(ledger, telling)].filter(
+    (one) => one !== null,
+  );
 }
 
 /** "P1 and P3 wait for “decision”". It leaves out a server that waits for its next request. */
@@ -159,7 +157,7 @@ function nameCalls(calls: readonly Call[], telling: Telling): string {
   return `${calls.length} calls${clients.length <= MAX_NAMES_LENGTH ? ` of ${clients}` : ''}`;
 }
 
-function findLockWait(moment: Moment, ledger: Ledger, { scene }: Telling): Finding | null {
+export function findLockWait(moment: Moment, ledger: Ledger, { scene }: Telling): Finding | null {
   const { locks, crashes } = ledger;
   const waiters = locks.pendingRequests.filter(({ node, at }) => {
     const isLong = moment.isAtRest || moment.now - at >= moment.patience;
@@ -177,11 +175,13 @@ function findLockWait(moment: Moment, ledger: Ledger, { scene }: Telling): Findi
   const names = nameParties(holders);
   const isNamesake = names === nameParties(same) && holders[0]?.by !== first.by;
   const held = names && `, which ${isNamesake ? `another ${names}` : names} ${holds}`;
+  const isThread = scene.nodes.length > 1 && !scene.nodes.includes(first.by);
+  const place = isThread ? `At ${nameNode(first.node)}, ` : '';
   return {
-    text: `${nameParties(same)} ${same.length > 1 ? 'wait' : 'waits'} for ${resource}${held}.`,
+    text: `${place}${nameParties(same)} ${same.length > 1 ? 'wait' : 'waits'} for ${resource}${held}.`,
     events: [...same, ...holders].map(({ event }) => event),
     details: [],
-    stall: `${nameParties(same)} ${same.length > 1 ? 'are' : 'is'} blocked`,
+    stall: `${count(same.length, 'request')} ${same.length > 1 ? 'are' : 'is'} blocked`,
   };
 }
 

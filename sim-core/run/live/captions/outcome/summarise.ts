@@ -14,7 +14,7 @@ import { isJob } from './baseline.ts';
 import { findFirstStop, hasOutage, listFaults, type Statement } from './causes.ts';
 import type { Ledger } from './ledger.ts';
 import { describeMissingCall, describeUnmet, listAchievements, listLosses } from './results.ts';
-import { findScriptWaits, listStalls, type Finding, type Moment } from './stalls.ts';
+import { findLockWait, findScriptWaits, listStalls, type Finding, type Moment } from './stalls.ts';
 
 /** A violation or an observation that a caption has told. */
 export interface ToldFinding extends CaptionText {
@@ -43,7 +43,10 @@ export interface Summary extends Outcome {
 export function summarise(state: RunState, ledger: Ledger, telling: Telling): Summary {
   const stalls = listStalls(state, ledger, telling);
   const unmet = listUnmet(state, ledger, telling);
-  const blocked = listBlocked(state, ledger, telling);
+  const blocked = [
+    findLockWait(state, ledger, telling) ?? [],
+    listBlocked(state, ledger, telling),
+  ].flat();
   const told = state.told.toReversed();
   const violations = told.filter(({ isViolation }) => isViolation);
   const observations = told.filter(({ isViolation }) => !isViolation);
