@@ -30,6 +30,8 @@ export class Clients {
   private readonly replies = new WeakMap<Call, TraceEvent>();
   /** The steps in which a server answered a retry from its session table. */
   private readonly recalls = new Set<number>();
+  /** The calls that were committed, but not yet answered, when the user acted. */
+  private readonly interrupted = new WeakSet<Call>();
 
   constructor(
     private readonly switches: readonly string[],
@@ -38,6 +40,11 @@ export class Clients {
 
   noteBegin(call: Call): void {
     if (call.name === 'write') this.writes.push(call);
+  }
+
+  noteAction({ calls }: Scene): void {
+    for (const call of calls)
+      if (this.logs.commits.has(call.begin.request)) this.interrupted.add(call);
   }
 
   noteRecall(fact: TraceEvent, scene: Scene): void {
@@ -148,7 +155,12 @@ export class Clients {
       return { text: `${nameCall(call)} changed nothing.`, reason: 'The change was already made.' };
     const reply = scene.findCause(end, 'send');
     const step = reply && scene.findCause(reply, 'step');
-    if (!step || !this.recalls.has(step.index)) return caption;
+    if (!step || !this.recalls.has(step.index)) {
+      // After an action, the reply no longer shares the caption of the commit.
+      if (!this.interrupted.has(call)) return caption;
+      const reason = 'The leader had committed it earlier, and its reply has now arrived.';
+      return { text: `${nameCall(call)} is acknowledged.`, reason };
+    }
     const reason = `${step.node} recognised the retry, and answered without writing again.`;
     return { ...caption, reason };
   }

@@ -52,6 +52,15 @@ test.each([
   expect(tell(steps)).toContain(expected);
 });
 
+test('tells a commit once, if an action comes before its reply', () => {
+  const { player } = playScript(scenario, ['A write 1', ms(125), 'crash S5', ms(200)], []);
+  const texts = player.view.narration.history.map(({ text }) => text);
+  expect(texts.filter((text) => /write of 1 is (?:committed|acknowledged)/.test(text))).toEqual([
+    'A’s write of 1 is committed.',
+    'A’s write of 1 is acknowledged.',
+  ]);
+});
+
 test.each([
   [
     'S1’s pre-vote failed',

@@ -99,7 +99,10 @@ export class RaftNarrator implements Narrator {
   private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Told {
     const { kind, type } = event;
     if (this.given?.isSetUp(event)) return null;
-    if (generic?.kind === 'action') return this.tellAction(event, scene, generic);
+    if (generic?.kind === 'action') {
+      this.clients.noteAction(scene);
+      return this.tellAction(event, scene, generic);
+    }
     if (kind === 'fact') return this.tellFact(event, scene);
     if (kind === 'persist') return this.snapshots.tellCompaction(event, scene);
     if (kind === 'send' && WITH_ACKS.includes(type)) return this.tellServerSend(event, scene);
