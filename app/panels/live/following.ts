@@ -11,7 +11,7 @@ import { parseLine } from '../../../sim-core/run/live/console.ts';
 import { splitActions, type SplitInterventions } from '../../../sim-core/run/live/split-actions.ts';
 import type { LiveSetup, LiveStatus, LiveView } from '../../../sim-core/run/live/view.ts';
 import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
-import { playLive, restartLive } from '../../session/live/controls.ts';
+import { playLive, restartLive, skipToNextCaption } from '../../session/live/controls.ts';
 import { live, type LiveState } from '../../session/live/live.ts';
 import { shownCaption } from '../../session/live/shown-caption.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
@@ -82,6 +82,23 @@ export async function takeStep(at: ClientPoint): Promise<void> {
   if (!progress?.next || !spec) return;
   getChosenSuggestion(spec.scenario).set(progress.suggestion.title);
   if (await act(at, ...progress.next.lines)) playLive();
+}
+
+/**
+ * Goes to the next caption, but not past the moment of the chosen suggestion's next step. At that
+ * moment, it takes the step. Returns false, and does nothing, if there is no such step.
+ */
+export async function advanceSuggestion(at: ClientPoint): Promise<boolean> {
+  const state = live.getState();
+  const { view, spec, isComputing } = state;
+  const progress = findProgress(state);
+  if (!view || !spec?.open || !progress?.isChosen || !progress.next) return false;
+  const isEarly = view.nextAt !== null && view.at < progress.due;
+  if (isEarly || view.at < view.ends) await skipToNextCaption(Math.max(progress.due, view.ends));
+  else if (!canTake(progress.next, view)) return false;
+  // A second press must not repeat a step that is still being taken.
+  else if (!isComputing) await takeStep(at);
+  return true;
 }
 
 function toVariant({ bugs = [] }: Suggestion, setup: LiveSetup): string {

@@ -1,4 +1,5 @@
 /** Keys of the live screen, and the commands that they share with its buttons. */
+import { advanceSuggestion } from '../../panels/live/following.ts';
 import { finishLive, pauseLive, playLive, redoLive } from '../../session/live/controls.ts';
 import { restartLive, seekLive, stepBackLive } from '../../session/live/controls.ts';
 import {
@@ -37,6 +38,7 @@ export function openShare(): void {
 
 /** A clicker can lead through a whole lesson, whose last caption comes with Finish. */
 async function goToNextCaption(): Promise<void> {
+  if (await advanceSuggestion({ x: innerWidth / 2, y: innerHeight / 2 })) return;
   const before = live.getState();
   // Only an action can add captions after the script.
   if (hasPlayedOut(before) && before.spec?.interventions.length === 0) return finishLive();

@@ -4,7 +4,12 @@ import { SCENARIOS } from '../../../scenarios/live-scenarios.ts';
 import { SCENARIOS as LESSONS } from '../../../scenarios/queries/scenarios.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
-import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
+import {
+  advanceSuggestion,
+  findProgress,
+  startSuggestion,
+  takeStep,
+} from '../../panels/live/following.ts';
 import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
 import { finishLive, perform, replayLive, restartLive } from '../../session/live/controls.ts';
 import { seekLive, skipLive, undoLive } from '../../session/live/controls.ts';
@@ -57,6 +62,20 @@ test.each(SCENARIOS)('one click takes each suggested step of $lesson.id', async 
       await takeStep(POINT);
     }
   }
+});
+
+test('PageDown takes a suggested step at the same moment as its button', async () => {
+  const suggestion = (await open('live/ring')).find(({ title }) => title.startsWith('Lose one'));
+  await startSuggestion(suggestion);
+  await skipLive(findProgress(live.getState()).due);
+  await takeStep(POINT);
+  const { interventions } = live.getState().spec;
+  await startSuggestion(suggestion);
+  let presses = 0;
+  while (presses < 30 && (await advanceSuggestion(POINT))) presses++;
+  expect(presses).toBeGreaterThan(2);
+  expect(live.getState().spec.interventions).toEqual(interventions);
+  expect(findProgress(live.getState()).next).toBeUndefined();
 });
 
 test.each([

@@ -94,10 +94,17 @@ export async function skipLive(to: Micros): Promise<void> {
   await control(({ spec, at }) => moveTo(toRequest({ spec, at: Math.max(at, to) })));
 }
 
-/** Pauses, and goes to the next caption. */
-export async function skipToNextCaption(): Promise<void> {
+/** Pauses, and goes to the next caption, or to `until` if that comes first. */
+export async function skipToNextCaption(until: Micros = Infinity): Promise<void> {
   live.setState({ isPlaying: false });
-  await control((now) => moveTo({ ...toRequest(now), toNextCaption: true }));
+  await control(async (now) => {
+    const request: LiveRequest = { ...toRequest(now), toNextCaption: true };
+    if (until === Infinity) return moveTo(request);
+    const next = await fetchView(request);
+    if (!next.ok) return next;
+    const at = Math.max(now.at, Math.min(until, next.value.at));
+    return moveTo(toRequest({ spec: now.spec, at }));
+  });
 }
 
 /** Pauses, and looks back at the previous caption. */
