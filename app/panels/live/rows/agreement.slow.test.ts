@@ -62,5 +62,5 @@ it.each([
 
 it.each(chooseShare('first elections', range(1, 65)))('opens on five logs with seed %i', (seed) => {
   const texts = look(play('raft', [], { seed })).arrows.flatMap(({ label }) => label?.text ?? []);
-  expect(texts.findLast((text) => /on \d/.test(text))).toMatch(/on 5 of 5$/);
+  expect(texts.findLast((text) => /on \d|\d\/\d/.test(text))).toMatch(/(?: on 5 of 5|: 5\/5)$/);
 });

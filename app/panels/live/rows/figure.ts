@@ -183,12 +183,12 @@ function listRemarks(
   },
   events: readonly number[],
 ): string[] {
-  const { from, bandKey, evidence, hasChanges } = figure;
+  const { from, bandKey, evidence } = figure;
   return [
     !evidence.isComplete && 'The first cause is too old to show.',
     bandKey && `Bands show ${bandKey}.`,
     explainRestarts(window, from),
-    !window.isLesson && explainEmptiness(whole, window, events.length > 0, hasChanges),
+    !window.isLesson && explainEmptiness(whole, window, figure, events.length > 0),
   ].flatMap((remark) => remark || []);
 }
 

@@ -65,15 +65,20 @@ export function rankFolded(
 
 /** Says why the rows of a live system are empty. */
 export function explainEmptiness(
-  { spans }: TraceIndex,
+  { trace, spans }: TraceIndex,
   { view: { episode } }: RunWindow,
+  { from, hasChanges }: { readonly from: number; readonly hasChanges: boolean },
   hasEvents: boolean,
-  hasChanges: boolean,
 ): string | null {
   if (episode.actions.length === 0)
     return episode.from === 0 && !hasEvents ? 'Your actions will appear here.' : null;
-  if (!hasChanges) return 'These rows stay as they were.';
-  return spans.messages.length === 0 ? 'No message was sent in this time.' : null;
+  if (hasChanges) return spans.messages.length === 0 ? 'No message was sent in this time.' : null;
+  const { length } = spans.intervals.filter((one) => {
+    return one.kind === 'down' && one.until < 0 && trace.at(one.from) < from;
+  });
+  // A longer remark would not fit beside the list of what is folded.
+  if (length === 0) return 'All changes on these rows were earlier.';
+  return `The ${length === 1 ? 'crash' : 'crashes'} and other changes were earlier.`;
 }
 
 /** A restart that is out of view may be the reason for what the next call has to do. */

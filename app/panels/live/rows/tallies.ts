@@ -92,7 +92,13 @@ function describeRound(trace: Trace, last: Message, all: readonly Message[]): st
     return position < 0 || read(ENTRY, server.log[position]).term === read(ENTRY, entry).term;
   });
   const share = count(holders.map(({ name }) => name));
-  return [`${labelEntry(entry).text} is on ${share}`, `on ${share}`];
+  // Every form names the entry, because a neighbouring count may be about another one.
+  const { text } = labelEntry(entry);
+  return [
+    `${text} is on ${share}`,
+    `${text} on ${share}`,
+    `${text}: ${share.replace(' of ', '/')}`,
+  ];
 }
 
 /** Lists the senders of the votes up to this one that have arrived. */

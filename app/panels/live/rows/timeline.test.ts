@@ -37,6 +37,13 @@ it('counts the votes and the copies on each side, and names who misses an entry'
   expect(arrows.flatMap(({ reason }) => reason?.text ?? [])).toEqual(['lost: S1, S2, S5']);
 });
 
+it('names the entry in every form of a count', () => {
+  const forms = [...look(play('raft', SPLIT)).figure.tallies.values()].flat();
+  const copies = forms.filter((text) => !text.endsWith('votes'));
+  expect(copies).toContain('x=2: 2/5');
+  expect(copies.filter((text) => !/^(?:x=\d|no-op)/.test(text))).toEqual([]);
+});
+
 it('counts the members that have caught up, and marks each loss', () => {
   const { bands, crosses, arrows } = look(
     play('ring', ['X batch 12; Y add D', 420, 'crash B', 400]),

@@ -219,7 +219,7 @@ function checkLine(screen: Screen): string[] {
     return kind === 'down' && until >= 0 && run.nodes[lane]?.name === restarted;
   });
   const isFalse =
-    (line.includes('stay as they were') && turns.length + scene.arrows.length > 0) ||
+    (line.includes('were earlier') && turns.length + scene.arrows.length > 0) ||
     (line.includes('No message was sent') && inView.length > 0) ||
     (restarted !== '' && !hasRestarted);
   return [
