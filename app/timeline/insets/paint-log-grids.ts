@@ -149,10 +149,13 @@ function paintRow(brush: Brush, grid: LogTable, { server, y }: GridRow, palette:
   if (loss.committed)
     strokeBox(brush, getCell(overwritten), { color: lossColor, width: 2.5 }, ENTRY_RADIUS);
   const free = entries.findLastIndex(Boolean) + 1;
-  // The note may extend into the gap between grids.
-  const room = (columns - free) * columnWidth + 12;
-  const note = `#${loss.index} was t${loss.term}`;
-  if (measure(note, 'words') > room) return;
+  const room = (columns - free) * columnWidth;
+  const was = `was t${loss.term}`;
+  const full = `#${loss.index} ${was}`;
+  // Directly beside its entry, the note is clear without the index.
+  const note = measure(full, 'words') > room && overwritten === free - 1 ? was : full;
+  // A note that cannot be shortened may extend into the gap between grids.
+  if (measure(note, 'words') > room + 12) return;
   const after = { x: getCell(free).left, y: y + 0.5, align: 'left' } as const;
   write(brush, note, { ...after, font: 'words', color: lossColor });
 }

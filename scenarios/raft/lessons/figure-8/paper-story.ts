@@ -112,7 +112,7 @@ export const PAPER_STORIES = {
 export const PAPER_LOG_STEPS: readonly LogStep[] = [
   { step: partlyCopied, caption: '(a) S1, in term 2, copies entry 2 to S2' },
   { step: rivalAccepted, caption: '(b) S5, in term 3, accepts another entry 2' },
-  { step: ownAccepted, caption: '(c) S1, in term 4, has entry 2 on a majority' },
+  { step: ownAccepted, caption: '(c) Entry 2 is on a majority, and S1 accepts entry 3' },
   { step: overwritten, caption: '(d) S5, in term 5, overwrites entry 2' },
   { step: safelyOverwritten, caption: '(d) S5, in term 5, overwrites entry 2' },
   { step: ownCommitted, caption: '(e) S1 commits entry 3, so S5 cannot win' },
