@@ -12,6 +12,8 @@ import { getLaneValues } from '../model/trace-index/lane-values.ts';
 import { getTraceIndex } from '../model/trace-index/trace-index.ts';
 import { nameMessage } from '../../sim-core/trace/words/messages.ts';
 import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
+import { faultAt } from '../../scenarios/testing/run-edited.ts';
+import { crash } from '../../sim-core/network/faults.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openEdited, open, openShrunk, draw, drawFrames } from './testing/draw-run.ts';
 
@@ -138,6 +140,17 @@ it('marks a stale read, and not a write that ends after it', () => {
   const verdict = run.verdicts.find(({ claim }) => claim === 'linearizable');
   const events = [findMarkedEvent(run.trace, verdict), verdict.witness.at(-1)];
   expect(events.map((event) => run.trace.type(event))).toEqual(['read', 'write']);
+});
+
+it('marks a verdict that only the end shows at its step, and not at its cause', () => {
+  const run = sampleRun({
+    scenario: 'ring/resize',
+    variant: 'as-written-lossy',
+    seed: 2,
+    interventions: [faultAt(750, crash('B'))],
+  });
+  const verdict = run.verdicts.find(({ claim }) => claim === 'member-stands-for-ever');
+  expect(findMarkedEvent(run.trace, verdict)).toBe(run.trace.length - 1);
 });
 
 it('lists every holder of a pool on its lane', () => {

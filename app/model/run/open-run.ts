@@ -105,7 +105,12 @@ export function openRun(payload: ShownPayload): OpenRun {
   const trace = openTrace(payload.trace);
   const spans = computeSpans(trace);
   const momentAt = openMoments(trace, spans);
-  const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide);
+  const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide).map(
+    (verdict) => ({
+      ...verdict,
+      toldAt: beats.find(({ claim }) => claim === verdict.claim)?.event ?? -1,
+    }),
+  );
   const conflict = classifyConflict(lesson.claims, payload.verdicts);
   const isLive = isLiveSpec(spec);
   const { hiddenEvents = [] } = payload;

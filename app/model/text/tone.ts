@@ -12,6 +12,8 @@ export interface DisplayVerdict extends Verdict {
   readonly tone: Tone;
   /** In a recording, the event that fails. For an operation, its `begin`. */
   readonly culprit?: number;
+  /** The event of the story's step that states the verdict, or -1. */
+  readonly toldAt?: number;
   /** In a recording, a cycle of dependencies between transactions. */
   readonly cycle?: readonly CycleEdge[];
   /** A recording's or a lasso's own headline for the verdict. It is shown as it was written. */

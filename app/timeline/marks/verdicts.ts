@@ -1,6 +1,7 @@
 /**
- * Verdict marks on the axis, at the last event of each witness. Verdicts with the same tone and
- * position share one mark with all their names. Different tones get marks side by side.
+ * Verdict marks on the axis, at each verdict's step or at the end of its witness. Verdicts with the
+ * same tone and position share one mark with all their names. Different tones get marks side by
+ * side.
  *
  *       silent conflict            the second row of names
  *     ──────────────▲● store is linearizable ──── axis

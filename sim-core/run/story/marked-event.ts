@@ -5,11 +5,14 @@ import type { Trace } from '../../trace/trace.ts';
 interface MarkedVerdict extends Pick<Judgement, 'witness' | 'evidence'> {
   /** The `begin` event of the operation at fault. */
   readonly culprit?: number | undefined;
+  /** The event of the story's step that states the verdict, or -1. */
+  readonly toldAt?: number;
 }
 
-/** Returns the end of the operation at fault, or else the last event of the witness, or -1. */
+/** Returns the verdict's step, the end of the operation at fault, the witness's end, or -1. */
 export function findMarkedEvent(trace: Trace, verdict: MarkedVerdict): number {
-  const { witness, evidence, culprit } = verdict;
+  const { witness, evidence, culprit, toldAt = -1 } = verdict;
+  if (toldAt >= 0) return toldAt;
   const stuck = new Set(evidence?.orders.map((order) => order.stuck?.begun));
   const begun = culprit ?? (stuck.size === 1 ? [...stuck][0] : undefined);
   const last = witness.reduce((a, b) => Math.max(a, b), -1);
