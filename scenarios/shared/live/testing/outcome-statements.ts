@@ -40,9 +40,8 @@ function isUnhandled(past: RunPast, from?: string, to?: string): boolean {
   });
 }
 
-/** The results of operations that a node repeats without end, such as `receive`, do not count. */
 function countResults(past: RunPast, filter = {}): number {
-  return past.all('end', filter).filter(({ type }) => !past.routine.includes(type)).length;
+  return past.all('end', filter).length;
 }
 
 export const OUTCOME_STATEMENTS: readonly Statement[] = [
@@ -93,6 +92,9 @@ export const OUTCOME_STATEMENTS: readonly Statement[] = [
   }),
   says('(\\d+) of (\\d+) calls have succeeded', (past, [ok, all]) => {
     return countResults(past, { why: 'ok' }) === Number(ok) && countResults(past) === Number(all);
+  }),
+  says('The run has stalled: only (\\d+) of its \\d+ calls', (past, [ok]) => {
+    return countResults(past, { why: 'ok' }) === Number(ok);
   }),
   says('@ leads \\w+ (\\d+)\\.', (past, [node = '', term]) => {
     const [won] = past.all('leads', { node, term: Number(term) });

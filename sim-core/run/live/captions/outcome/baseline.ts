@@ -4,13 +4,12 @@ import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { Lesson } from '../../../../lesson/lesson.ts';
 import { isObservationIn } from '../../../../lesson/observation.ts';
 import { isLeftOpen, type TraceEvent } from '../../../../trace/event.ts';
-import type { Guide } from '../../../../trace/guide.ts';
 import type { Trace } from '../../../../trace/trace.ts';
 import type { WatchedRun } from '../../../story/beat.ts';
 import type { Call } from '../narrator.ts';
 
 export interface Baseline {
-  /** The `end` of each call that succeeds, without the routine ones. */
+  /** The `end` of each call that succeeds. */
   readonly successes: readonly TraceEvent[];
   /** The number of jobs that are run. */
   readonly jobs: number;
@@ -25,7 +24,7 @@ export interface Baseline {
 }
 
 /** @param run null if the lesson has no story, which would have needed the run */
-export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guide): Baseline {
+export function readBaseline(run: WatchedRun | null, lesson: Lesson): Baseline {
   const begins = new Map<string, number>();
   const open = new Set<string>();
   const answered = new Set<string>();
@@ -43,7 +42,7 @@ export function readBaseline(run: WatchedRun | null, lesson: Lesson, guide: Guid
       if (request?.peer === peer) answered.add(`${peer} ${node} ${request.type}`);
     } else if (kind === 'begin') begins.set(`${node} ${n}`, at);
     else if (isLeftOpen(event)) open.add(`${node} ${type} ${begins.get(`${node} ${n}`)}`);
-    else if (why === 'ok' && !guide.steps?.routine?.includes(type)) successes.push(event);
+    else if (why === 'ok') successes.push(event);
   }
   const findOwn = ({ claim }: Verdict) => run?.verdicts.find((one) => one.claim === claim);
   return {

@@ -139,10 +139,10 @@ export class Ledger {
 
   private seeResult(end: TraceEvent): void {
     const call = this.telling.scene.findCall(end);
-    if (!call || this.isRoutine(call)) return;
+    if (!call) return;
     this.ended.all++;
     const key = `${call.node} ${call.name}`;
-    setLast(this.results, key, call);
+    if (!this.isRoutine(call)) setLast(this.results, key, call);
     if (end.why !== 'ok') return;
     this.ended.ok++;
     this.successes.set(key, (this.successes.get(key) ?? 0) + 1);

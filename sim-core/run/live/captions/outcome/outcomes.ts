@@ -3,7 +3,7 @@
  * new has happened for a while, and at the lesson's end. It then stands until there is news, and is
  * worded again at every instant.
  */
-import type { Micros } from '../../../../base/time.ts';
+import { formatRoundedTime, type Micros } from '../../../../base/time.ts';
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import type { LiveSettings } from '../../../../lesson/live.ts';
 import { getTone } from '../../../../lesson/words/verdict-tone.ts';
@@ -198,8 +198,8 @@ export class Outcomes {
       isOver,
       patience: SECONDS.silence * settings.pace,
       verdicts: verdicts.filter(({ claim }) => !this.findings.has(claim)),
-      told: [...this.findings.values()],
-      baseline: (this.baseline ??= readBaseline(script.unedited, lesson, this.telling.guide)),
+      told: [...this.findings.values()].map((one) => (one.at < this.newsAt ? addTime(one) : one)),
+      baseline: (this.baseline ??= readBaseline(script.unedited, lesson)),
       lastStep: script.lastStep,
       describeMachines: () => machines.describeStates(),
       // The author's sentence may say what never happens.
@@ -225,4 +225,11 @@ export class Outcomes {
     };
     return { at, draft, ...(stall && { stall }) };
   }
+}
+
+/** A story's sentence is in the present tense, and later news may have outdated it. */
+function addTime(finding: ToldFinding): ToldFinding {
+  const time = formatRoundedTime(finding.at);
+  const reason = finding.reason === '' ? `That was at ${time}.` : `At ${time}: ${finding.reason}`;
+  return { ...finding, reason };
 }

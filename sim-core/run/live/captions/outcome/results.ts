@@ -4,7 +4,6 @@ import { count } from '../../../../base/text/format.ts';
 import type { Verdict } from '../../../../checkers/claims/claim.ts';
 import { describeOutcome } from '../../../../trace/words/outcomes.ts';
 import { getTermName } from '../../../../trace/words/term.ts';
-import { toClause } from '../../../story/beat.ts';
 import { formatPosition } from '../../../story/operations.ts';
 import type { TonedVerdict } from '../../../story/verdicts.ts';
 import { nameClaim } from '../findings.ts';
@@ -31,7 +30,7 @@ const MAX_RESULTS = 3;
 export function describeUnmet(verdict: Verdict, mayChange: boolean, { guide }: Telling): Statement {
   const { kind, sentence, witness, headline, code } = verdict;
   if (code === 'deadlock') return { text: 'The run is deadlocked.', events: witness };
-  const own = mayChange ? `So far, ${toClause(sentence)}.` : sentence;
+  const own = mayChange ? `So far: ${sentence}` : sentence;
   // A generated sentence would speak of the end of the run.
   const text = headline === undefined ? own : `“${nameClaim(verdict, guide)}” is false so far.`;
   // The witness of a missing event is only the run's last event.

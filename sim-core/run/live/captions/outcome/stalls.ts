@@ -108,11 +108,13 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
   const isPaused = scene.getStatus(first.node) === 'paused';
   const { obstacle } = stuck.find((one) => one.obstacle) ?? {};
   const hints = isPaused ? [] : [describeLastExchange(first.begin, ledger) ?? []].flat();
-  const causes = obstacle ? [obstacle] : [...hints, ...findFirstStop(ledger, telling)];
   // Without the user's faults, the same call may wait for another reason.
   const isEdited = obstacle?.events.some((event) => {
     return (scene.findEvent(event)?.at ?? 0) >= ledger.firstEditedAt;
   });
+  const isShared = !isEdited && calls.every((call) => moment.baseline.isLeftOpen(call));
+  const stop = obstacle || isShared ? [] : findFirstStop(ledger, telling);
+  const causes = obstacle ? [obstacle] : [...hints, ...stop];
   const isOne = calls.length === 1;
   const stopped = isOne ? 'is stuck' : 'are stuck';
   const since = formatRoundedTime(first.begin.at);
@@ -122,7 +124,7 @@ function findStuckCalls(moment: Moment, ledger: Ledger, telling: Telling): Findi
     text: `${nameCalls(calls, telling)} ${moment.isAtRest ? stopped : waiting}.`,
     events: calls.map(({ begin }) => begin.index),
     details: [...describeMinority(ledger, telling), ...causes],
-    isShared: !isEdited && calls.every((call) => moment.baseline.isLeftOpen(call)),
+    isShared,
     stall: `${count(calls.length, 'call')} ${verb}`,
   };
 }
