@@ -217,7 +217,7 @@ function compose(headline: Statement, reasons: readonly Statement[]): Outcome {
   let room = MAX_TEXT_LENGTH + MAX_OUTCOME_LENGTH - Math.max(MAX_TEXT_LENGTH, headline.text.length);
   for (const one of reasons) {
     // A verdict's witness may have a fault that its sentence does not name.
-    const said = shown.slice(1).flatMap(({ events }) => events);
+    const said = shown.slice('details' in one ? 0 : 1).flatMap(({ events }) => events);
     const isKnown = one.events.length > 0 && one.events.every((event) => said.includes(event));
     if (isKnown || one.text.length > room || shown.some(({ text }) => text === one.text)) continue;
     shown.push(one);
