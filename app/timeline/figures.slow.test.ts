@@ -8,8 +8,6 @@ import { sampleRun } from '../testing/sample-run.ts';
 import { findDecidingStep } from '../model/run/opening-step.ts';
 import { layOutLaneLogs } from './logs/lane-logs.ts';
 import { listHighlighted } from '../model/trace-index/drawings.ts';
-import { getLaneValues } from '../model/trace-index/lane-values.ts';
-import { getTraceIndex } from '../model/trace-index/trace-index.ts';
 import { nameMessage } from '../../sim-core/trace/words/messages.ts';
 import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
 import { faultAt } from '../../scenarios/testing/run-edited.ts';
@@ -403,12 +401,4 @@ it('opens a cut’s bracket where a delivered message passes it', () => {
   const { cuts } = draw(run);
   expect(cuts.map(({ openings }) => openings.length > 0)).toEqual([true, true]);
   expect(cuts[0].post).not.toBe(cuts[1].post);
-});
-
-it('gives replicas with equal sets one colour', () => {
-  const run = sampleRun({ scenario: 'classics/consistency-models', variant: 'eventual', seed: 6 });
-  const { stays } = getLaneValues(getTraceIndex(run.trace, run.spans), run.lesson.picture);
-  const last = stays.filter(({ endStep }) => endStep < 0);
-  expect(new Set(last.map(({ text }) => text)).size).toBe(2);
-  expect(new Set(last.map(({ look }) => look)).size).toBe(1);
 });

@@ -121,7 +121,7 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
   });
   const styles = new Map<string, number>();
   const toKey = ({ state, fields }: StepInterval): string =>
-    state?.text ?? fields.map(({ value }) => sortMembers(value)).join('\n');
+    state?.text ?? fields.map(({ value }) => value).join('\n');
   for (const key of stays.toSorted((a, b) => a.step - b.step).map(toKey)) {
     if (!styles.has(key)) styles.set(key, styles.size);
   }
@@ -143,11 +143,6 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
     ),
     lanes: new Set(timed.map(({ lane }) => lane)),
   };
-}
-
-/** Equal sets have one colour, in whichever order their members came. */
-function sortMembers(value: string): string {
-  return value.replace(/(?<=^\{)[^[{]*(?=\}$)/, (members) => members.split(', ').sort().join());
 }
 
 interface ValueSource extends HeldValue {

@@ -28,8 +28,8 @@ export default protocol<Messages>('Consistency models and CAP', (sim) => {
   sim.causallyConsistent('register', { initial: 0 });
 
   const state = { keys: new Set<string>(), hasRestarted: false };
-  const processes = sim.role('process', { count: 3, state, show: ['keys'] });
-  const leader = sim.role('leader', { state: { keys: new Set<string>() }, show: ['keys'] });
+  const processes = sim.role('process', { count: 3, state, show: [] });
+  const leader = sim.role('leader', { state: { keys: new Set<string>() } });
   sim.network({ link: 'fifo', latency: [1, 10], tailLatency: { probability: 0.3, latency: 60 } });
   if (cutLeader || cutCausal) sim.partition('P2', { at: 0 });
 

@@ -49,7 +49,6 @@ test.each(Object.entries(SENTENCES))(
       expect(overheard.comments.size).toBeGreaterThan(0);
     }
   },
-  120_000,
 );
 
 test.each([

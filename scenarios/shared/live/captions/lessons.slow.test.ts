@@ -33,5 +33,4 @@ test.each(chooseLessons(SCENARIOS, ({ lesson }) => lesson.id))(
     }
     expect(statements).toBeGreaterThan(0);
   },
-  60_000,
 );

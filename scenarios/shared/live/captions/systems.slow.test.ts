@@ -45,38 +45,34 @@ function play(scenario: Scenario, seed: number) {
   return { spec: player.spec, history: [...history.values()], shown };
 }
 
-test.each(Object.entries(STATEMENTS))(
-  'no caption of the live %s is false',
-  (id, statements) => {
-    const scenario = SCENARIOS.find(({ lesson }) => lesson.id === `live/${id}`);
-    const used = new Set<RegExp>();
-    const wrong: string[] = [];
-    for (let seed = 1; seed <= RUNS; seed++) {
-      const { spec, history, shown } = play(scenario, seed);
-      const trace = openTrace(run(scenario, spec, { record: true }).trace);
-      const events = flattenEvents(trace);
-      const check = ({ at, text, reason }: Caption, all: readonly Statement[]): void => {
-        const caption = `${text} ${reason}`;
-        // Only the names of commands may have underscores.
-        expect(caption.replaceAll(/get_update|compare_and_swap/g, '')).not.toMatch(
-          /undefined|null|NaN|\[object|_|E[A-Z]{4}| -\d/,
-        );
-        if (reason === '') wrong.push(`seed ${seed} at ${at}: ${text} has no reason`);
-        for (const [pattern, isTrue] of all) {
-          const words = pattern.exec(caption)?.slice(1);
-          if (!words) continue;
-          used.add(pattern);
-          if (!isTrue(new RunPast(trace, events, at), words))
-            wrong.push(`seed ${seed} at ${at}: ${caption} ${pattern}`);
-        }
-      };
-      for (const caption of history) check(caption, [...statements, ...PRESENT]);
-      for (const caption of shown) check(caption, PRESENT);
-    }
-    expect(wrong).toEqual([]);
-    // A reworded sentence must not escape its check.
-    const unused = statements.filter(([pattern]) => !used.has(pattern));
-    expect(unused.length).toBeLessThanOrEqual(byDepth(4, 1));
-  },
-  byDepth(60_000, 600_000),
-);
+test.each(Object.entries(STATEMENTS))('no caption of the live %s is false', (id, statements) => {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === `live/${id}`);
+  const used = new Set<RegExp>();
+  const wrong: string[] = [];
+  for (let seed = 1; seed <= RUNS; seed++) {
+    const { spec, history, shown } = play(scenario, seed);
+    const trace = openTrace(run(scenario, spec, { record: true }).trace);
+    const events = flattenEvents(trace);
+    const check = ({ at, text, reason }: Caption, all: readonly Statement[]): void => {
+      const caption = `${text} ${reason}`;
+      // Only the names of commands may have underscores.
+      expect(caption.replaceAll(/get_update|compare_and_swap/g, '')).not.toMatch(
+        /undefined|null|NaN|\[object|_|E[A-Z]{4}| -\d/,
+      );
+      if (reason === '') wrong.push(`seed ${seed} at ${at}: ${text} has no reason`);
+      for (const [pattern, isTrue] of all) {
+        const words = pattern.exec(caption)?.slice(1);
+        if (!words) continue;
+        used.add(pattern);
+        if (!isTrue(new RunPast(trace, events, at), words))
+          wrong.push(`seed ${seed} at ${at}: ${caption} ${pattern}`);
+      }
+    };
+    for (const caption of history) check(caption, [...statements, ...PRESENT]);
+    for (const caption of shown) check(caption, PRESENT);
+  }
+  expect(wrong).toEqual([]);
+  // A reworded sentence must not escape its check.
+  const unused = statements.filter(([pattern]) => !used.has(pattern));
+  expect(unused.length).toBeLessThanOrEqual(byDepth(4, 1));
+});
