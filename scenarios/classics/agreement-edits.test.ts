@@ -1,6 +1,7 @@
 /** The classics about agreement, under edits that their algorithms or their claims must handle. */
 import { describe, expect, it } from 'vitest';
 import { crash, restart } from '../../sim-core/network/faults.ts';
+import { runForDisplay } from '../../sim-core/run/display/display-run.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
@@ -46,6 +47,18 @@ const reboot = (node, time, disk?) => [at(time, crash(node)), at(time + 1, resta
 const edit = (what, from, to, type) => ({ do: what, from, to, type, n: 0, copy: 0 });
 
 describe('Paxos', () => {
+  it('names the request behind the deciding vote as a message of its step', () => {
+    const { spec } = unwrap(parseLink('#/classics/paxos?variant=forgetful-acceptors&seed=181'));
+    const { beats } = unwrap(runForDisplay(SCENARIOS, spec, { asks: false, isFrozen: false }));
+    const prepared = unwrap(prepareRun(SCENARIOS, spec));
+    const request = listEvents(
+      run(prepared.scenario, prepared.spec, { record: true }),
+      'deliver',
+    ).find(({ node, peer, type }) => node === 'A3' && peer === 'P2' && type === 'accept');
+    const chosen = beats.find(({ label }) => label === 'A value is chosen');
+    expect(chosen.messages).toEqual([request.index]);
+  });
+
   it('keeps the chosen value when two acceptors restart', () => {
     expect(replay(ACCEPTORS_RESTART)).toMatchObject({
       unmet: [],

@@ -111,7 +111,7 @@ it.each<[string, Partial<DisplayEvent>]>([
     { kind: 'fact', type: 'dropped', data: { to: '', why: 'no subscriber' } },
   ],
   [
-    'A drops a message for B/ask 1 (no such peer is connected)',
+    'A drops a message for a socket of B (no such peer is connected)',
     { kind: 'fact', type: 'dropped', data: { to: 'B/ask 1', why: 'no peer' } },
   ],
   [

@@ -163,7 +163,7 @@ function listTexts(drawing: Drawing, first: Drop, mark: DropMark, inView: number
   const isOpen = drawing.plot.isLive && own.length >= MAX_HISTORY;
   const total = isOpen ? `${Math.min(length, MAX_HISTORY)} or more` : length;
   const summary =
-    length === 1 ? single : `${total} dropped${inView < length && !isOpen ? ' in all' : ''}`;
+    length === 1 ? single : `${total} dropped${inView < length && !isOpen ? ' in the run' : ''}`;
   const full = `${summary}: ${REASON_LABELS[first.why] ?? first.why}`;
   return length === own.length || length === 1 ? [full, summary] : [full];
 }

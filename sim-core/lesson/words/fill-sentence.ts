@@ -22,7 +22,8 @@ export function fillSentence(
   earlier: Beat['earlier'] = {},
 ): string | null {
   const others = Object.entries(earlier).map(([name, pattern]): [string, Json] => {
-    return [name, readLatest(pattern, trace, event)];
+    const latest = findLatest(pattern, trace, event);
+    return [name, latest && readEvent(latest)];
   });
   const fields: Json = { ...readEvent(trace.event(event)), ...Object.fromEntries(others) };
   let isComplete = true;
@@ -39,10 +40,15 @@ function readEvent({ node, peer, part, peerPart, data }: TraceEvent): Record<str
   return { part, peerPart, ...getFields(data), node, peer };
 }
 
-function readLatest(pattern: Pattern, trace: Pick<Trace, 'event'>, last: number): Json {
+/** Returns the event that a pattern in a beat's `earlier` names. */
+export function findLatest(
+  pattern: Pattern,
+  trace: Pick<Trace, 'event'>,
+  last: number,
+): TraceEvent | null {
   for (let index = last; index >= 0; index--) {
     const event = trace.event(index);
-    if (matchesFields(pattern, event)) return readEvent(event);
+    if (matchesFields(pattern, event)) return event;
   }
   return null;
 }

@@ -1,11 +1,11 @@
 /** Authored beats: the sentences of a variant's story, wherever they are known to be true. */
 import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claims/claim.ts';
-import { fillSentence } from '../../lesson/words/fill-sentence.ts';
+import { fillSentence, findLatest } from '../../lesson/words/fill-sentence.ts';
 import type { Beat } from '../../lesson/lesson.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { toLabel, type LocatedBeat, type WatchedRun } from './beat.ts';
+import { findTrigger, toLabel, type LocatedBeat, type WatchedRun } from './beat.ts';
 import { describeEvent } from './event-sentences.ts';
 import {
   countSharedEvents,
@@ -48,16 +48,25 @@ export function matchBeats(
     const text = fill(isSoFar ? beat.soFar : beat.text);
     const label = isSoFar ? describeEvent(trace, event)?.label : fill(beat.label);
     if (!text || trust === 'none') return [{ place, claim, told: null }];
+    const messages = [...watch.foundMessages(index), ...findEarlierDeliveries(beat, trace, event)];
     const told = {
       ...place,
       text,
       authored: index,
       ...(label && { label: isSoFar ? toLabel(label) : label }),
       ...(claim !== null && { isAboutClaim: true }),
-      ...(beat.messages && { messages: watch.foundMessages(index) }),
+      ...(messages.length > 0 && { messages }),
     };
     return [{ place, claim, told }];
   });
+}
+
+/** Omits the delivery that causes the event, which a figure draws anyway. */
+function findEarlierDeliveries({ earlier = {} }: Beat, trace: Trace, event: number): number[] {
+  return Object.values(earlier)
+    .filter(({ kind }) => kind === 'deliver')
+    .flatMap((pattern) => findLatest(pattern, trace, event)?.index ?? [])
+    .filter((delivery) => delivery !== findTrigger(trace, event));
 }
 
 interface EditedRun {

@@ -89,8 +89,9 @@ const PHRASES: {
   installed: ({ index, term }) => [`installs a snapshot up to index ${index}`, ` (term ${term})`],
   became: ({ index, state }, { show }) => `holds ${show(state)} after index ${index}`,
   // A guide may have replaced the reason with its own words.
+  // A numbered socket, such as `C/req 1`, would read as a request.
   dropped: ({ to, why }) =>
-    `drops a message${to === '' ? '' : ` for ${to}`} (${getOwn(DROPS, why) ?? why})`,
+    `drops a message${to && ` for ${to.replace(/(.*)\/.* \d+$/, 'a socket of $1')}`} (${getOwn(DROPS, why) ?? why})`,
   wants: (access) => `requests ${nameAccess(access)}`,
   holds: (access) => `acquires ${nameAccess(access)}`,
   // The party may only be withdrawing its request.

@@ -223,7 +223,12 @@ function declareSteps(sim: Sim<Phase1 & Phase2>): void {
   });
   sim.step(
     'With {vote.peer}, a majority has accepted {vote.value} in ballot {vote.ballot}, so {text}.',
-    { flag: true, label: 'A value is chosen', earlier: { vote: { receive: 'accepted' } } },
+    {
+      flag: true,
+      label: 'A value is chosen',
+      // Naming the request puts it in the figure, before the votes that it causes.
+      earlier: { request: { receive: 'accept' }, vote: { receive: 'accepted' } },
+    },
   );
   sim.step(
     'A1 restarts with no promise and no accepted value, because it keeps them in memory only.',

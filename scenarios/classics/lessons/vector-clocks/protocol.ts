@@ -147,9 +147,9 @@ export default protocol<Messages>('Vector clocks', (sim) => {
     label: 'A send increments an entry',
   });
   sim.step(
-    `{node} merges the message’s vector into its own and increments its entry, which gives
-      [{data}].`,
-    { mark: 'receive', label: 'A receive merges' },
+    `{node} merges the vector [{m.V}] from {m.peer} into its own and increments its entry, which
+      gives [{data}].`,
+    { mark: 'receive', label: 'A receive merges', earlier: { m: { receive: 'm' } } },
   );
   sim.step(
     `{node}’s vector [{data}] omits an event that the sender knew about, so a cause looks

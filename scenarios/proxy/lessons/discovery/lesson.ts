@@ -151,6 +151,17 @@ export const lesson: Lesson = {
       expect: { ...allHold, 'master-exits': breaks },
       story: [
         {
+          when: {
+            kind: 'deliver',
+            node: 'master',
+            type: 'reply',
+            after: { kind: 'send', node: 'master', type: 'HKEYS' },
+          },
+          text: 'The master takes {value.0} and {value.1} from Redis’s list, and needs no more.',
+          label: 'Takes two, and stops looking',
+          isContext: true,
+        },
+        {
           when: { kind: 'end', type: 'Proxy', node: 'worker_3' },
           text: prose`worker_3 has connected to the master, and does not know that the master has
             connected only to the other two workers.`,

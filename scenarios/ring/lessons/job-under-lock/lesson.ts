@@ -23,6 +23,13 @@ const reads: Beat = {
   label: 'B’s job takes the read lock',
 };
 
+const writes: Beat = {
+  when: { ...wants, type: 'holds' },
+  text: 'B’s second thread now has the write lock, so B’s next job has to wait for the lock.',
+  label: 'Now jobs wait for the writer',
+  isContext: true,
+};
+
 const resumes: Beat = {
   when: { kind: 'deliver', node: 'B', type: 'SYNC', data: { phase: 3 } },
   text: prose`B receives *resume*, because it has written the new list and every member has replied
@@ -129,6 +136,7 @@ export const lesson: Lesson = {
           label: 'Job rereads, behind writer',
           looksBeyond: true,
         },
+        writes,
         resumes,
       ],
       otherwise: NOT_VIOLATED,
@@ -153,6 +161,7 @@ export const lesson: Lesson = {
             job starts before then.`,
           label: 'Writer waits for the job',
         },
+        writes,
         resumes,
       ],
     },
@@ -176,6 +185,7 @@ export const lesson: Lesson = {
             already holds the read lock.`,
           label: 'Writer waits for the job',
         },
+        writes,
         resumes,
       ],
     },

@@ -34,6 +34,15 @@ const crashes: Beat = {
 
 const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: CRASH };
 
+const missesCheck: Beat = {
+  when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 0 }, after: CRASH },
+  unless: noticed,
+  text: 'The Master publishes a health check, which cannot reach A, so A does not reply.',
+  label: 'A misses a health check',
+  isContext: true,
+  looksBeyond: true,
+};
+
 const dropped: Beat = {
   when: noticed,
   text: prose`A has missed several health checks, so the Master drops A and starts a new round
@@ -191,7 +200,7 @@ export const lesson: Lesson = {
       rule: 'The Master checks each member once a second, and drops one that is silent for 2 s.',
       ends: 'detected after seconds',
       expect: allHold,
-      story: [crashes, dropped, resumes],
+      story: [crashes, missesCheck, dropped, resumes],
     },
     {
       id: 'pings',
@@ -215,6 +224,7 @@ export const lesson: Lesson = {
           looksBeyond: true,
         },
         crashes,
+        missesCheck,
         dropped,
         resumes,
       ],
@@ -228,7 +238,7 @@ export const lesson: Lesson = {
         which is longer than any job.`,
       ends: 'detected after a second',
       expect: allHold,
-      story: [crashes, dropped, resumes],
+      story: [crashes, missesCheck, dropped, resumes],
     },
   ],
 };

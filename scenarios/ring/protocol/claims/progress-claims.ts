@@ -78,7 +78,7 @@ export function memberStoppedForever(): Claim {
           const stopped = ring.findBelievers(RING_STOPPED);
           const [first] = stopped;
           if (!first) {
-            const sentence = 'No member is stopped at the end.';
+            const sentence = 'No member stays stopped until the end of the run.';
             return holds(stops === 0 ? NONE_STOPPED : sentence, stops);
           }
           const subjects = stopped.map(({ node }) => node);
@@ -118,7 +118,8 @@ export function ringStoppedForever(): Claim {
           const stopped = ring.findBelievers(RING_STOPPED);
           const running = ring.findBelievers('is at work');
           if (stops === 0) return holds(NONE_STOPPED, 0);
-          if (stopped.length === 0) return holds('No member is stopped at the end.', stops);
+          if (stopped.length === 0)
+            return holds('No member stays stopped until the end of the run.', stops);
           const [first] = running;
           if (first) return holds(`${first.node} is working.`, stops, [first.index]);
           const witness = faults.getWitness(stopped);
