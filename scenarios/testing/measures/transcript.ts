@@ -13,7 +13,7 @@ export interface Transcript {
 }
 
 /** Returns a measure's number, or else the words that the reader should see in its place. */
-export type Reference = (run: Transcript) => number | string;
+type Reference = (run: Transcript) => number | string;
 
 /** By lesson, and then by the measure's name. */
 export type References = Readonly<Record<string, Readonly<Record<string, Reference>>>>;

@@ -73,7 +73,7 @@ export interface RunPayload {
 }
 
 /** The run of the variant's `alternative`, with the same seed. An edited run has none. */
-export interface AlternativeRun {
+interface AlternativeRun {
   readonly trace: TraceData;
   /** The event of each beat of that variant's story, or -1. */
   readonly events: readonly number[];

@@ -63,6 +63,13 @@ test('a held message that a crash loses is no longer held', () => {
   expect(read(playOut(player))).not.toContain('holds');
 });
 
+test('a server does not wait for the client that it has answered', () => {
+  for (const at of [15, 20, 25, 30])
+    expect(read(play('store/counter', 'get-and-update', 1, [at, 'pause B']))).not.toContain(
+      'server waits',
+    );
+});
+
 test.each(chooseLessons(SCENARIOS, ({ lesson }) => lesson.id))(
   '$lesson.id ends with a true outcome after a lasting fault',
   (scenario) => {

@@ -249,7 +249,7 @@ const RING: readonly Statement[] = [
     /(Master|Deputy) sent “(stop|catch up|resume)” to (\w) again\. (An earlier one)?/,
     (past, [node, step = '', peer, isOwn]) => {
       const phase = ['', 'stop', 'catch up', 'resume'].indexOf(step);
-      const { epoch = null } = past.now('send', { node, peer, phase })[0] ?? {};
+      const epoch = past.now('send', { node, peer, phase })[0]?.['epoch'] ?? null;
       return past.has('lose', { phase, epoch, ...(isOwn ? { node: peer } : { peer }) });
     },
   ],

@@ -138,6 +138,8 @@ function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Findi
   const waits = scene.nodes
     .flatMap((node) => (scene.getStatus(node) === 'up' ? ledger.stops.listUnanswered(node) : []))
     .filter((send) => !scene.canReach(send.node, send.peer) && baseline.isAnswered(send))
+    // A reply awaits nothing, although the client's next request may follow it.
+    .filter(({ request, peer }) => !request.startsWith(`${peer}#`))
     .filter(({ at }) => result !== '' || isIdle(state, Math.max(at, ledger.executedAt)))
     .slice(0, 1)
     .map(({ node, peer }) => ({
@@ -145,8 +147,8 @@ function findShortfall(state: RunState, ledger: Ledger, telling: Telling): Findi
       events: [],
     }));
   const stop = findFirstStop(ledger, telling);
-  // A cluster that serves its clients need not wait for an absent server.
-  const isServing = !state.isAtRest && ledger.ended.all > 0;
+  // A cluster that has served all its calls need not wait for an absent node.
+  const isServing = ledger.ended.all > 0;
   if (result === '')
     return isServing ? [] : waits.map((one) => ({ ...one, details: stop, stall: STALLED }));
   const missing = ledger.ended.ok > 0 ? describeMissingCall(baseline, ledger, telling) : [];
