@@ -105,7 +105,7 @@ export const OWN_TERM_STORY: readonly Beat[] = [
 export const NO_OP_STORY: readonly Beat[] = [firstCrash, secondCrash, settled];
 
 export const LOG_STEPS: readonly LogStep[] = [
-  { step: firstCrash, caption: 'Figure 8(a): a leader crashes mid-replication' },
+  { step: firstCrash, caption: 'Figure 8(a): a leader crashes' },
   { step: secondCrash, caption: 'Figure 8(b): a later leader crashes too' },
   { step: counted, caption: 'Figure 8(c): copies alone commit an old entry' },
   { step: replaced, caption: 'Figure 8(d): a committed entry is overwritten' },

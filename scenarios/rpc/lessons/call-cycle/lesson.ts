@@ -173,7 +173,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', type: 'answer' },
           text: '{node} reads {peer}’s request and replies, which it can do even while it waits.',
-          label: 'Can reply while it waits',
+          label: 'Serves the request',
         },
         finished,
       ],
