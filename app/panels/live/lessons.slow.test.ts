@@ -87,9 +87,12 @@ function checkState(player: LivePlayer, view: LiveView): string[] {
   const values = (player.setup.lesson.picture?.holds ?? [])
     .flatMap((held) => findValueIntervals(whole.trace, held))
     .filter(({ until, value }) => until < 0 && ['string', 'number'].includes(typeof value));
-  const missing = values.filter(
-    ({ lane, value }) => !rows[trace.nodes[lane].name]?.includes(String(value)),
-  );
+  const missing = values.filter(({ lane, value }) => {
+    const { name } = trace.nodes[lane];
+    // A row in the lesson's own terms has words for ballot 0, which is no ballot.
+    const isWorded = value === 0 && view.status.rows?.[name]?.cells;
+    return !isWorded && !rows[name]?.includes(String(value));
+  });
   return [
     ...lost.map(({ by }) => `a hold or wait of ${by} is lost`),
     ...missing.map(({ text }) => `${text} is missing`),

@@ -88,7 +88,7 @@ export class StreamCommentator implements Commentator {
     if (claim !== 'all-wait-for-the-slowest' || this.waits === 0 || outcome.stall) return outcome;
 
     return toOutcome(`P had to wait ${formatTimes(this.waits)} for a full queue`, [
-      describeFull(this.blockers, 'was', 'were'),
+      describeFull(this.blockers),
       this.describeReceipts(),
     ]);
   }
@@ -103,7 +103,9 @@ export class StreamCommentator implements Commentator {
     if (this.publishing && full.length > 0) {
       const obstacles = full.flatMap((node) => listObstacles(scene, node, 'P'));
       const number = readNumber(this.publishing);
-      const text = `P is blocked at message ${number}, because ${describeFull(full, 'is', 'are')}`;
+      // The subscriber's own queue may be empty, if P has not learnt of that.
+      const queues = full.length > 1 ? 'both its queues are' : `its queue for ${full[0]} is`;
+      const text = `P is blocked at message ${number}, because ${queues} full`;
       const rule = 'P drops nothing, so all subscribers wait for the slowest';
       return toOutcome(text, [...obstacles, rule], obstacles.length > 0 ? 'P is blocked' : '');
     }
@@ -217,7 +219,7 @@ export class StreamCommentator implements Commentator {
     const text = `P had to wait before it could publish ${number}`;
     const step = tellStep(
       text,
-      describeFull(this.blockers, 'was', 'were'),
+      describeFull(this.blockers),
       `P had now waited ${formatTimes(++this.waits)}`,
     );
     return {
@@ -368,6 +370,6 @@ function listFull(scene: Scene): NodeId[] {
   return full.map(({ peer }) => parseAddress(peer).node).sort();
 }
 
-function describeFull(nodes: readonly NodeId[], singular: string, plural: string): string {
-  return nodes.length === 1 ? `${nodes[0]}’s queue ${singular} full` : `both queues ${plural} full`;
+function describeFull(nodes: readonly NodeId[]): string {
+  return nodes.length === 1 ? `${nodes[0]}’s queue was full` : 'both queues were full';
 }

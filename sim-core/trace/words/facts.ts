@@ -90,8 +90,10 @@ const PHRASES: {
   became: ({ index, state }, { show }) => `holds ${show(state)} after index ${index}`,
   // A guide may have replaced the reason with its own words.
   // A numbered socket, such as `C/req 1`, would read as a request.
-  dropped: ({ to, why }) =>
-    `drops a message${to && ` for ${to.replace(/(.*)\/.* \d+$/, 'a socket of $1')}`} (${getOwn(DROPS, why) ?? why})`,
+  dropped: ({ to, why }) => {
+    const receiver = to.replace(/(.*)\/.* \d+$/, 'a socket of $1');
+    return `drops a message${to && ` for ${receiver}`} (${getOwn(DROPS, why) ?? why})`;
+  },
   wants: (access) => `requests ${nameAccess(access)}`,
   holds: (access) => `acquires ${nameAccess(access)}`,
   // The party may only be withdrawing its request.

@@ -281,9 +281,12 @@ export const STREAM_SENTENCES: readonly Sentence[] = [
   says('@(?:’s crash lost messages for [AB]| crashed earlier)', (past, [node]) =>
     past.has('crash', { node }),
   ),
-  says(`P is blocked at message #, because ${FULL} (?:is|are) full`, (past, [number]) => {
-    return findOpenCall(past, 'P')?.['value'] === Number(number);
-  }),
+  says(
+    'P is blocked at message #, because (?:both its queues are|its queue for [AB] is) full',
+    (past, [number]) => {
+      return findOpenCall(past, 'P')?.['value'] === Number(number);
+    },
+  ),
   says('P had to wait before it could publish \\d+', (past) => countWaits(past) > 0),
   says(
     'P had (?:now waited|to wait) (once|twice|\\d+)(?: times)?(?: for a full queue)?',

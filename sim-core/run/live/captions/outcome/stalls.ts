@@ -179,8 +179,9 @@ export function findLockWait(moment: Moment, ledger: Ledger, { scene }: Telling)
   const held = names && `, which ${isNamesake ? `another ${names}` : names} ${holds}`;
   const isThread = scene.nodes.length > 1 && !scene.nodes.includes(first.by);
   const place = isThread ? `At ${nameNode(first.node)}, ` : '';
+  const verb = same.length > 1 ? 'wait' : 'waits';
   return {
-    text: `${place}${nameParties(same)} ${same.length > 1 ? 'wait' : 'waits'} for ${resource}${held}.`,
+    text: `${place}${nameParties(same)} ${verb} for ${resource}${held}.`,
     events: [...same, ...holders].map(({ event }) => event),
     details: [],
     stall: `${count(same.length, 'request')} ${same.length > 1 ? 'are' : 'is'} blocked`,
